@@ -67,6 +67,7 @@ func (p *player) setClock(to time.Time) error {
 	return p.post("ops.bai", "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
+// now returns the demo's virtual time. It fails if the server is not a demo.
 func (p *player) now() (time.Time, error) {
 	var clock struct {
 		Now     time.Time
@@ -118,6 +119,7 @@ func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
 	return d, err
 }
 
+// expectResult waits until the case has ended, and records a mismatch unless its result is want.
 func (p *player) expectResult(what, want string) error {
 	d, err := p.waitForEnd("办结")
 	if err != nil {
@@ -144,10 +146,12 @@ func (p *player) waitForTask(login, stage string) (task record.Task, err error) 
 	return task, err
 }
 
+// answer waits for a user's task at a stage, and answers it with an opinion.
 func (p *player) answer(login, stage string, answer procedure.Answer, opinion string) error {
 	return p.answerWithBody(login, stage, answer, map[string]any{"opinion": opinion})
 }
 
+// answerAll has each of the users answer the task at a stage in the same way.
 func (p *player) answerAll(stage string, answer procedure.Answer, opinion string, logins ...string) error {
 	for _, login := range logins {
 		if err := p.answer(login, stage, answer, opinion); err != nil {
@@ -194,6 +198,7 @@ func (p *player) answerWithBody(login, stage string, answer procedure.Answer, bo
 	return nil
 }
 
+// dueDay returns the due day of a stage's open task, or an error if the stage has none.
 func (p *player) dueDay(stage string) (string, error) {
 	d, err := p.getCase()
 	if err != nil {

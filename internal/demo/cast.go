@@ -55,6 +55,7 @@ func (v *vote) waitUntilOpen() error {
 	})
 }
 
+// listLetters returns the letters to all voters, which hold their voting codes.
 func (v *vote) listLetters() (all []letter, err error) {
 	for after := ""; ; {
 		var page struct {

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Use is what a database with virtual time is for. It is the name of a setting that such a database has.
+// Use is the purpose of a database with virtual time. Its value names the setting that marks such a database.
 type Use string
 
 const (

@@ -47,6 +47,7 @@ func (p *player) post(login, path string, body, into any) error {
 	return p.send(login, http.MethodPost, path, body, into)
 }
 
+// uploadSamplePDF uploads a sample PDF under a name as a user, and returns the attachment's id.
 func (p *player) attach(login, name string) (string, error) {
 	c, err := p.clientFor(login)
 	if err != nil {
@@ -62,7 +63,7 @@ func (p *player) attach(login, name string) (string, error) {
 // hostWideJar stores cookies for the whole host, so that a server with a base path can be addressed without it.
 type hostWideJar struct{ http.CookieJar }
 
-// SetCookies implements http.CookieJar.
+// SetCookies stores the cookies with the path "/".
 func (j hostWideJar) SetCookies(u *url.URL, cookies []*http.Cookie) {
 	for _, c := range cookies {
 		c.Path = "/"

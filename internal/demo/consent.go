@@ -23,7 +23,7 @@ type vote struct {
 	*player
 	number       string
 	name         string
-	organiser    string // logins
+	organiser    string // a login, as are the next three
 	committee    string // of the residents' committee, which is heard where it does not propose
 	secretary    string
 	witness      string
@@ -147,11 +147,13 @@ func chooseFor59Voters(yes int) func([]letter) map[string]ballot.Choice {
 	}
 }
 
+// answer makes the poll the player's current case, and answers a user's task in it.
 func (v *vote) answer(login, stage string, a procedure.Answer, opinion string) error {
 	v.player.number = v.number
 	return v.player.answer(login, stage, a, opinion)
 }
 
+// propose files the poll, and answers its tasks up to the import of the roll.
 func (v *vote) propose() error {
 	c, err := v.clientFor(v.organiser)
 	if err != nil {
@@ -180,6 +182,7 @@ func (v *vote) answerAndAttach(login, stage string, a procedure.Answer, opinion,
 	return v.answerWithFile(login, stage, a, file, opinion, nil)
 }
 
+// publishRoll imports the roll and publishes it.
 func (v *vote) publishRoll() error {
 	c, err := v.clientFor(v.organiser)
 	if err != nil {
@@ -197,6 +200,7 @@ func (v *vote) publishRoll() error {
 	return v.answer(v.organiser, "roll", procedure.Publish, "")
 }
 
+// submitScheme closes the objections to the roll and submits the scheme, which starts the notice period.
 func (v *vote) announce() error {
 	if err := v.answer(v.organiser, "roll-objections", procedure.Submit, ""); err != nil {
 		return err
@@ -234,6 +238,7 @@ func (v *vote) passDeadline(clock string) error {
 	})
 }
 
+// advanceIfBefore sets the demo's clock to a time, unless it is already later.
 func (v *vote) advanceIfBefore(to time.Time) error {
 	now, err := v.now()
 	if err != nil || now.After(to) {
@@ -242,6 +247,7 @@ func (v *vote) advanceIfBefore(to time.Time) error {
 	return v.setClock(to)
 }
 
+// submitAndConfirmCount has the organiser submit the count, and the witness confirm it.
 func (v *vote) count() error {
 	if err := v.answer(v.organiser, "count", procedure.Submit, ""); err != nil {
 		return err
@@ -299,6 +305,7 @@ func (v *vote) recount(verdict rules.Verdict) error {
 	return nil
 }
 
+// expectStateAfterVote waits until the case is in the state that the poll's expected outcome leads to.
 func (v *vote) expectStateAfterVote() error {
 	v.player.number = v.number
 	want := procedure.Executing

@@ -22,15 +22,15 @@ import (
 // communityElection is a residents' committee election that the demo plays.
 type communityElection struct {
 	*player
-	name, street, chair, organiser, witness string // of the community; logins
-	secretary, party                        string // of the Party organisation: a login, and its own election
+	name, street, chair, organiser, witness string // name is the community's; the others are logins
+	secretary, party                        string // the Party secretary's login; the number of the Party election
 	form                                    election.Form
 	mode                                    rules.ElectionMode
 	voters                                  int64
 	sheet                                   rules.CountSheet
 	members                                 int64                          // seats, beside a chair and a deputy
-	ballot                                  int                            // the one that is held
-	guest                                   string                         // community to which one of the voters' roll belongs
+	ballot                                  int                            // the number of the current ballot
+	guest                                   string                         // another community that has one of this roll's voters
 	afterFirstBallot                        func(*communityElection) error // what the first ballot leads to
 }
 
@@ -73,6 +73,7 @@ type timedStep struct {
 	then   func(*communityElection) error
 }
 
+// playElections advances the clock to each step in turn, and runs the step for every election.
 func playElections(all *player, races []*communityElection, acts []timedStep) error {
 	for _, act := range acts {
 		if err := all.advanceTo(act.moment); err != nil {
@@ -188,6 +189,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	return nil
 }
 
+// startElection checks the election's schedule, declines the Party election, and publishes the audit.
 func (r *communityElection) startElection() error {
 	r.logf("%s：选举日定在 %s，编号 %s", r.name, r.form.Day, r.number)
 	b, err := r.getBoard()
@@ -246,6 +248,7 @@ func (r *communityElection) registerVoters() error {
 	return r.submitForm(r.organiser, election.Roll.Name)
 }
 
+// nominate submits the people on r.sheet as the nominees.
 func (r *communityElection) nominate() error {
 	for _, o := range r.sheet.Offices {
 		for i, v := range o.Votes {
@@ -270,6 +273,7 @@ func (r *communityElection) closeRollObjections() error {
 	return r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 }
 
+// arrangeBallot submits the final candidates, the polling stations and the proxies.
 func (r *communityElection) arrangeBallot() error {
 	if err := r.submitForm(r.organiser, election.Final.Name); err != nil {
 		return err
@@ -277,6 +281,7 @@ func (r *communityElection) arrangeBallot() error {
 	return r.arrangeStations()
 }
 
+// arrangeStations submits the hours, stations and staff, and the proxies unless representatives vote.
 func (r *communityElection) arrangeStations() error {
 	r.form.Hours, r.form.Stations = "8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: r.name + "党群服务中心"}}
 	r.form.Staff = []election.Staffer{{Name: "示例-骆监", Duty: election.Scrutineer}, {Name: "示例-岑监", Duty: election.Scrutineer},
@@ -291,7 +296,8 @@ func (r *communityElection) holdCandidatesMeeting() error {
 	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit, "11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
-// countBallot has two users enter the count sheet separately. The first enters a wrong number, and then corrects it.
+// countBallot has two users enter the count sheet separately, and then submits and confirms the count. The first user enters
+// a wrong number, and then corrects it.
 func (r *communityElection) countBallot() error {
 	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
 		b, err := r.getBoard()

@@ -62,7 +62,7 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 type walk struct {
 	*player
 	sample
-	community    string // that its form names
+	community    string // the community that the form names
 	def          *flow.Definition
 	way          flow.Way
 	filed        calendar.Date
@@ -130,6 +130,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	return err
 }
 
+// fileCase fills the form for the path, and files the case.
 func (w *walk) file() error {
 	now, err := w.now()
 	if err != nil {
@@ -162,6 +163,7 @@ func (w *walk) answerNext(d apiclient.CaseDetail) (bool, error) {
 	return false, nil
 }
 
+// answerTask answers a task as its holder, with the answer of step and whatever that answer requires.
 func (w *walk) answerTask(t record.Task, step flow.Step) error {
 	people := People()
 	holding := func(is func(Seat) bool) Person {
@@ -194,10 +196,12 @@ func (w *walk) answerTask(t record.Task, step flow.Step) error {
 	return w.answerWithBody(login, t.Stage, step.Answer, body)
 }
 
+// attachTitled uploads a sample PDF that is named after title, and returns the attachment's id.
 func (w *walk) attachTitled(login, title string) (string, error) {
 	return w.attach(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
+// answerOne answers the case's next open task on the path, if there is one.
 func (w *walk) answerOne() error {
 	d, err := w.getCase()
 	if err != nil {
@@ -258,6 +262,7 @@ func (w *walk) skipWait(d apiclient.CaseDetail) error {
 	})
 }
 
+// answerAllToday answers every task on the path that can be answered without advancing the clock.
 func (w *walk) answerAllToday() error {
 	now, err := w.now()
 	if err != nil {

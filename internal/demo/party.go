@@ -44,7 +44,7 @@ func (p *player) playPartyElection() error {
 		return err
 	}
 
-	if err := p.advanceTo("2026-09-16 10:00"); err != nil { // the names have hung for 5 working days
+	if err := p.advanceTo("2026-09-16 10:00"); err != nil { // the names have been on display for 5 working days
 		return err
 	}
 	form.Meeting = party.Meeting{Held: form.Day, Due: 46, Present: 37, Issued: 37, Returned: 37}

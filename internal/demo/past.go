@@ -17,7 +17,7 @@ const (
 	Present  = "2026-09-07T09:00:00+08:00"
 )
 
-// lastWeek is the one before the present.
+// lastWeek is the number of the last week of the past.
 const lastWeek = 20
 
 // week returns the Wednesday of week n of the past. Stories act on that day only: every jump of the clock wakes every open case.
@@ -28,7 +28,7 @@ type agenda struct {
 	*player
 	entries  []entry
 	progress io.Writer
-	month    time.Month // the last one that progress has named
+	month    time.Month // the last month that was written to progress
 }
 
 type entry struct {
@@ -55,6 +55,7 @@ func Past(ctx context.Context, base string, progress io.Writer) error {
 	return a.post("ops.bai", "/incidents/sweep", nil, nil)
 }
 
+// play plans all stories of the past, and runs their steps in the order of their days.
 func (a *agenda) play() error {
 	a.planAdmissions()
 	a.planRefusals()
@@ -69,7 +70,7 @@ func (a *agenda) play() error {
 	a.planNewCommunity()
 	a.planSecondPost()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
-	b := newHomeCareBuyer(a.newStory()) // it has its own days
+	b := newHomeCareBuyer(a.newStory()) // this story advances the clock itself
 	b.meanwhile = a.runUntil
 	if err := runSteps(func() error { return b.advanceTo("2026-08-03 09:10") }, b.filePurchase, b.playReviews); err != nil {
 		return err
@@ -99,6 +100,7 @@ func (a *agenda) planInWeek(n int, acts ...func() error) {
 	}
 }
 
+// newStory returns a copy of the player, so that a story has a current case of its own.
 func (a *agenda) newStory() *player { return new(*a.player) }
 
 func runSteps(acts ...func() error) error {

@@ -176,6 +176,7 @@ func (p *player) transferToLeaver() error {
 	)
 }
 
+// planRefusals plans three cases in which a community refuses work that was never admitted.
 func (a *agenda) planRefusals() {
 	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
 		p, n := a.newStory(), 6+7*i
@@ -221,6 +222,7 @@ func (a *agenda) planDepartureAndRecall() {
 		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
 }
 
+// planOtherCases plans two residents' conventions, a revision of the task lists, and the start of an election.
 func (a *agenda) planOtherCases() {
 	for i, n := range []int{16, 20} {
 		p := a.newStory()

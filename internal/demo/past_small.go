@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure/purchase/small"
 )
 
-// planSmallPurchases plans one of 3,000 yuan that is paid, and one with three quotes that awaits approval.
+// planSmallPurchases plans a small purchase of 3,000 yuan that is paid, and one with three quotes that awaits approval.
 func (a *agenda) planSmallPurchases() {
 	p := a.newStory()
 	f := small.Form{Title: "邻里节的音响租赁", Item: "活动服务", Supplier: "示例-东风商行", Amount: 3000_00, BudgetLine: "社区工作经费", From: week(19)}

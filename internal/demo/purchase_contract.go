@@ -51,6 +51,7 @@ func (b *buyer) registerContract() error {
 	return nil
 }
 
+// addLedgerEntry posts an entry to the contract's ledger, and refreshes b.contract. part is the entry's JSON field.
 func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	body := map[string]any{part: entry}
 	var now contractPage // fields that the response omits must not keep their old values
@@ -61,6 +62,7 @@ func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	return nil
 }
 
+// recordWork has each community's director enter a service record for a part of the contract.
 func (b *buyer) recordWork(part int, day calendar.Date) error {
 	for i, login := range directors[:len(b.form.Communities)] {
 		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}

@@ -16,7 +16,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Password is every demo account's. A program that is not a demonstration never knows it.
+// Password is the password of every demo account. Only a demo uses it.
 const Password = "gongzhi-demo-2026"
 
 // District is the code of 星梧区.

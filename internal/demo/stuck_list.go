@@ -13,7 +13,7 @@ import (
 // stagedIncident is an incident that the story has caused, with the function that repairs it.
 type stagedIncident struct {
 	kind   string
-	number string // of the case; empty: of the program
+	number string // the case's number; empty for an incident of the whole program
 	repair func(*stagedIncident) error
 
 	incident
@@ -37,6 +37,7 @@ func (s *incidentStory) addIncident(kind, number string, mend func(*stagedIncide
 	s.incidents = append(s.incidents, &stagedIncident{kind: kind, number: number, repair: mend})
 }
 
+// sweep has the server run all incident detectors once.
 func (s *incidentStory) sweep() error {
 	return s.post("ops.bai", "/incidents/sweep", map[string]any{}, nil)
 }
@@ -108,6 +109,7 @@ func (s *incidentStory) printIncidents() {
 	}
 }
 
+// reloadIncident reads the current state of an incident into t.
 func (s *incidentStory) refresh(t *stagedIncident) error {
 	var page struct{ Incident incident }
 	err := s.get("ops.bai", "/incidents/"+t.ID, &page)

@@ -43,7 +43,7 @@ func (s *incidentStory) repairAll() error {
 			left = append(left, fmt.Sprintf("【%s】%s %s", t.KindTitle, t.number, t.Sentence.Text))
 			quiet = quiet && t.Missing != nil
 		}
-		// That a message is not known to have failed is not enough: it has to have left.
+		// The SMS must have been sent; the absence of a failure is not enough.
 		if sent, err := s.isSMSSent(); err != nil || !sent {
 			return "短信还没有发出", err
 		}
@@ -145,6 +145,7 @@ func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any
 	return nil
 }
 
+// expectNoneListed records a mismatch if the incident list still has an incident of the story's cases.
 func (s *incidentStory) expectNoneListed() error {
 	for _, t := range s.incidents {
 		fmt.Fprintf(s.out, "  【%s】%s\n", t.KindTitle, t.How)

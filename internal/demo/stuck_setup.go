@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// makeSlowIncidents causes those that take weeks: a poll that cannot pass, a notice shown too briefly, and a silent expert.
+// makeSlowIncidents causes the incidents that take weeks: a poll that cannot pass, a notice shown too briefly, and a silent
+// expert.
 func (s *incidentStory) makeSlowIncidents() error {
 	s.logf("一、制造卡点。先做要等几周的：")
 	lost, err := s.proposePoll("不可能通过的表决")
@@ -111,6 +112,7 @@ func (s *incidentStory) makeOverdueTask() error {
 	return nil
 }
 
+// makeImmediateIncidents causes the incidents that need no weeks of waiting, and waits until all are detected.
 func (s *incidentStory) makeImmediateIncidents() error {
 	return runSteps(s.makeUndelivered, s.makeTechnicalIncidents, s.makeUnmanned, s.makeChildFailed, s.makeCircling, s.waitUntilAllDetected)
 }
@@ -220,7 +222,7 @@ func (s *incidentStory) advanceUntilFailing(number string) error {
 	return fmt.Errorf("%s 的提醒没有到期", number)
 }
 
-// makeUnmanned disables the account of a post's only holder.
+// makeUnmanned causes a task that nobody can answer, by disabling the account of a post's only holder.
 func (s *incidentStory) makeUnmanned() error {
 	number, err := s.fileApplication("岗位空缺", "0201")
 	if err != nil {
@@ -245,6 +247,7 @@ func (s *incidentStory) makeUnmanned() error {
 // disabledLogin is the account that makeUnmanned disables.
 const disabledLogin = "sq0201.xie"
 
+// makeRepeatedReturns causes an incident by having an application returned three times to the same stage.
 func (s *incidentStory) makeCircling() error {
 	number, err := s.fileApplication("反复退回", "0202")
 	if err != nil {
@@ -298,7 +301,7 @@ func (s *incidentStory) breakProgram() error {
 			return err
 		}
 	}
-	if err := s.advanceBy(time.Minute); err != nil { // every open case wants to take notice
+	if err := s.advanceBy(time.Minute); err != nil { // this wakes every open case, which then needs a worker
 		return err
 	}
 	s.logf("一个检测失败，办理程序全部停止（演示故障）：此后由接口程序自己检测")

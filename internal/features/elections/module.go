@@ -67,10 +67,10 @@ func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
 	}
 }
 
-// Reads implements electing.Electorates on the store.
+// Reads lets the intakes of elections read rolls, ballots and terms. It implements electing.Electorates.
 type Reads struct{ *electionstore.Reader }
 
-// VotersOn implements electing.Electorates.
+// VotersOn returns the number of voters on a case's roll, or 0 if it has none.
 func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
 	roll, err := r.Electorate(ctx, number)
 	return int64(roll.Voters), err

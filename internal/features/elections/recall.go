@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// pastActivityResults implements module.Module.PastActivityResults: it lists what an activity may have returned in the past.
+// pastActivityResults returns the function that lists what an activity of elections may have returned in a past call.
 func pastActivityResults(counts *count.Activities, rolls *electorate.Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {

@@ -25,7 +25,7 @@ func newPostponementActivities(d Deps) *postponement.Activities {
 	}
 }
 
-// TermEnds implements electing.Electorates.
+// TermEnds returns the last day of the term of a community's committee, or zero if it is unknown.
 func (r Reads) TermEnds(ctx context.Context, community string) (calendar.Date, error) {
 	terms, err := r.Terms(ctx)
 	for _, t := range terms {

@@ -77,7 +77,7 @@ func New(d Deps) (module.Module, Reads) {
 // keys derives the key of a case's offers from the key of the case.
 type keys struct{ store *stores.Store }
 
-// Of implements bidding.Keys.
+// Of returns the key of a case's offers.
 func (k keys) Of(ctx context.Context, number string) (bidding.Key, error) {
 	secret, err := k.store.CaseKey(ctx, number, "")
 	return bidding.NewKey(secret), err

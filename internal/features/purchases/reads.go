@@ -26,7 +26,7 @@ func Books(core *stores.Reader) purchasing.Books {
 	return Reads{Reader: purchasestore.NewReader(core.Reader), core: core}
 }
 
-// ContractBook implements purchasing.Books.
+// ContractBook returns the state of a case's contract in force, or nil if none is registered.
 func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.ContractBook, error) {
 	all, err := r.Contracts(ctx)
 	if err != nil {
@@ -43,17 +43,17 @@ func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.Con
 	return book.ForCase(), nil
 }
 
-// WithContracts implements purchasing.Books.
+// WithContracts returns a unit's purchases from cases together with those that only its contract ledger has.
 func (r Reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
 	return contracts.Purchases(ctx, r, unit, "", cases)
 }
 
-// ContractWithVoucher implements purchasing.Books.
+// ContractWithVoucher returns the number of the unit's contract that has a payment with the voucher in that year, or "".
 func (r Reads) ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error) {
 	return contracts.WithVoucher(ctx, r, unit, voucher, year)
 }
 
-// OpenedOffers implements purchasing.Offers.
+// OpenedOffers decrypts the offers of a tender's last round. It returns none before that round is opened.
 func (r Reads) OpenedOffers(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.OpenedOffer, err error) {
 	last := t.Last()
 	if last == nil || !last.Opened {
@@ -66,7 +66,7 @@ func (r Reads) OpenedOffers(ctx context.Context, number string, t purchasing.Ten
 	return list, err
 }
 
-// FinalPrices implements purchasing.Offers.
+// FinalPrices returns the prices of the closed rounds of final prices, and whether the last round is still sealed.
 func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.FinalPrice, sealed bool, err error) {
 	last := t.Last()
 	if last == nil {
@@ -82,7 +82,7 @@ func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tend
 	return list, sealed, err
 }
 
-// UnregisteredLetters implements purchasing.Offers. A letter whose case is filed but has not started counts as unregistered.
+// UnregisteredLetters returns the suppliers' letters about a purchase whose own case has not started.
 func (r Reads) UnregisteredLetters(ctx context.Context, number string) (list []purchasing.Letter, err error) {
 	letters, err := r.Letters(ctx, number)
 	for _, l := range letters {

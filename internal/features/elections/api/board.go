@@ -17,7 +17,7 @@ import (
 
 // plannedElection is an election with its schedule and the legal findings on that schedule.
 type plannedElection struct {
-	row       ElectionRow // without its case
+	row       ElectionRow // its Case field is not set
 	findings  []procedure.Finding
 	plan      procedure.DayPlan
 	done      map[string]calendar.Date
@@ -44,6 +44,7 @@ type cachedSchedule struct {
 // maxCachedSchedules bounds the cache. A city has fewer communities that elect at the same time.
 const maxCachedSchedules = 5000
 
+// find returns a case's cached schedule, and whether it is still valid for this event number, day and calendar version.
 func (k *scheduleCache) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -162,6 +163,7 @@ func (s *Service) loadSchedule(ctx context.Context, c record.Case) (plannedElect
 	return all[0], nil
 }
 
+// loadSchedules returns the schedules of the cases, in order. An open case with an overdue task counts as late.
 func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -180,7 +182,8 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 	return all, nil
 }
 
-// computeSchedule returns an election's schedule, from the cache if possible. The caller has checked access to the case.
+// computeSchedule returns an election's schedule, from the cache if possible. It is empty for a procedure without a ballot.
+// The caller has checked access to the case.
 func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]

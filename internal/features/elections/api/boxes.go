@@ -18,6 +18,7 @@ type BoxView struct {
 	NoSheet    string `json:"no_sheet,omitempty" doc:"why its count sheet cannot be entered now"`
 }
 
+// addStationDecisions adds to each sheet of v the decision in force about its station, and what that decision blocks.
 func addStationDecisions(v *ElectionBallot, b count.Ballot, now time.Time) {
 	why := func(refusal error) string {
 		h, _ := procedure.AsBlockReason(refusal)

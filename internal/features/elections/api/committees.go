@@ -162,7 +162,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 	}
 	all := make([]departure, 0, len(cases))
 	for _, c := range cases {
-		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // nothing that has ended changes
+		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // a closed case's entry never expires
 		if !known {
 			current, err := s.Reader.CaseForm(ctx, c.Number)
 			if err != nil {

@@ -143,7 +143,8 @@ type PersonVote struct {
 	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
 
-// electionBlockers checks the precondition of each answer of a task, as the workflow will.
+// electionBlockers returns the answers of a task whose precondition is not met, each with the reason. The workflow makes the
+// same checks.
 func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
@@ -191,6 +192,8 @@ func (s *Service) checkPrecondition(ctx context.Context, number, stage string, o
 	return h, nil, nil
 }
 
+// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and the user's
+// rights.
 func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectionBoard], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -292,7 +295,8 @@ func contestViews(contests []rules.Contest) []ContestView {
 	return views
 }
 
-// newBallotView builds the view of a ballot for the user who. enters is whether that user may enter count sheets.
+// newBallotView builds the view of a ballot for the user with the id who. enters is whether that user may enter count
+// sheets.
 func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
 	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)

@@ -82,7 +82,8 @@ func (s *Service) authorizeHandouts(ctx context.Context, in BallotPath) (f rollA
 	return f, by, ballots[i], nil
 }
 
-// searchTableVoters finds voters at a polling table. A match by roll number comes first: voters bring their number.
+// searchTableVoters finds voters for an official at a polling station, with their handouts and proxies, and logs that the
+// roll was read. A match by roll number comes first: voters bring their number.
 func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
 	f, _, _, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -156,6 +157,7 @@ func searchTexts(text string) []string {
 	return []string{text}
 }
 
+// recordHandout records that a voter has collected a ballot paper. It checks the user's right and that the poll is open.
 func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
 	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -168,6 +170,8 @@ func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[el
 	return rest.Answer(h), err
 }
 
+// takeBackHandout cancels a handout that was recorded by mistake, while its station's poll is open. Without a handout it
+// does nothing.
 func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.Done, error) {
 	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {

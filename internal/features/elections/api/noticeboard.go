@@ -57,7 +57,8 @@ func (s *Service) isNoticeBoard(r *http.Request) bool {
 	return err == nil
 }
 
-// boardCase returns the election that the path of a request names.
+// boardCase returns the election that the path of a GET or HEAD request names, without a permission check. Anything else is
+// not found.
 func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
 	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
@@ -79,6 +80,7 @@ func (s *Service) serveNoticeBoard(g *gin.Context) {
 	}
 }
 
+// writeNoticeBoard renders the public page of the election that the request's path names.
 func (s *Service) writeBoard(g *gin.Context) error {
 	ctx := g.Request.Context()
 	kase, err := s.boardCase(g.Request)
@@ -119,7 +121,8 @@ func (s *Service) nextPollingDay(ctx context.Context, kase record.Case) (calenda
 	return calendar.ParseDate(p.row.Day)
 }
 
-// findVotingDay returns the hours and places from the latest notice that has them, or nil if day has passed.
+// findVotingDay returns the polling hours and places from the latest notice that has them, or nil if none does or day has
+// passed.
 func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil

@@ -26,6 +26,7 @@ type QuorumView struct {
 
 var turnoutBases = map[rules.TurnoutBasis]string{rules.ByIssued: "发出的选票", rules.BySignedIn: "签到人数"}
 
+// quorumView compares a ballot's turnout with its threshold. Before the count it uses the agreed sheets.
 func quorumView(b count.Ballot, sheets []count.Sheet) QuorumView {
 	t, required := b.Quorum(sheets)
 	v := QuorumView{Voters: t.Whole, Took: t.Part, Basis: "收回的选票", Share: rules.PercentFloor(t.Part, t.Whole)}
@@ -91,6 +92,7 @@ func (a confirmedResults) isConfirmed(b count.Ballot) bool {
 	return b.Result != nil && slices.ContainsFunc(a.ballots, func(o count.Ballot) bool { return o.N == b.N })
 }
 
+// outcome returns a ballot's state and its Chinese label. A result that the witness has not confirmed is not disclosed.
 func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	switch {
 	case len(b.SuspendedStations()) > 0:
@@ -201,6 +203,7 @@ func pendingState(day, today calendar.Date) string {
 	return "coming"
 }
 
+// addLastBallot sets the turnout, quorum, outcome and station notes of row from the last ballot.
 func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	b := h.Ballot
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}

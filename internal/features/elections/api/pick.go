@@ -16,6 +16,7 @@ type RollSearch struct {
 	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"each a number, a name, a group or a home"`
 }
 
+// searchRoll looks up several terms on a roll for a user who may see its voters, and logs that the roll was read.
 func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch]) (*rest.Reply[[]electorate.Found], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
@@ -36,6 +37,7 @@ type FormChoices struct {
 	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing and elected; none for a recall"`
 }
 
+// formChoices returns the lists of people from which the form of a visible election chooses.
 func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Reply[FormChoices], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -27,7 +27,8 @@ type CountReading struct {
 	user string
 }
 
-// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered when.
+// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered
+// when. Only witnesses and auditors see the figures, after the polls close, and not while they could still enter that sheet.
 func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
 	all, err := s.Counting.CountReadings(ctx, kase.Number, b.N)
 	if err != nil || len(all) == 0 {
@@ -81,6 +82,7 @@ func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
 	return slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) })
 }
 
+// describeReading says in Chinese how an entry compared with the other person's entry.
 func describeReading(r count.Reading) string {
 	text := "先录入"
 	switch {
@@ -128,6 +130,7 @@ func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *case
 	return nil
 }
 
+// archiveFile returns the entry as a file of the archive. It has content only if the user may see the figures.
 func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFile {
 	p := cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次投票，%s的计票单", b.N, r.Station), What: fmt.Sprintf("%s第 %d 次录入，%s", r.Name, r.Attempt, r.Outcome),
 		At: r.At, Link: electionLink(number), Folder: "计票单", By: procedure.Actor{Name: r.Name}}

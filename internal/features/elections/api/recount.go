@@ -30,6 +30,7 @@ type RecountView struct {
 	At       time.Time `json:"at"`
 }
 
+// recountView returns the witness's pending or running choice of stations to recount, or nil if there is none.
 func recountView(b count.Ballot) *RecountView {
 	r := b.RecountOf(b.Round)
 	if b.Result == nil {
@@ -41,7 +42,7 @@ func recountView(b count.Ballot) *RecountView {
 	return &RecountView{r.Stations, r.Name, r.At}
 }
 
-// chooseRecount notes which stations are counted again if the witness objects to the result.
+// chooseRecount stores a witness's choice of the stations that are counted again if the witness objects to the result.
 func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Done, error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

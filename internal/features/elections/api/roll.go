@@ -82,7 +82,7 @@ func (s *Service) loadRollAccess(ctx context.Context, number string) (f rollAcce
 	return s.withRights(ctx, f)
 }
 
-// withRights adds what the session may do with the roll of f.kase, which is that of the community f.of.Community.
+// addRollRights returns f with the user's rights to the roll, and the actor as which the user has them.
 func (s *Service) withRights(ctx context.Context, f rollAccess) (rollAccess, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -118,6 +118,8 @@ func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollA
 	return f, s.checkRecusal(ctx, f.kase, electing.OnElectorate)
 }
 
+// getElectorate returns the state, versions and groups of a roll. It adds objections, duplicates and the access log only for
+// a user who may see the voters.
 func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectorateView], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	if err != nil {
@@ -178,6 +180,7 @@ type rollVotersInput struct {
 	Print bool   `query:"print" doc:"the list is printed, which is put on record each time"`
 }
 
+// listRollVoters returns a page of voters to a user who may see them, and logs that the roll was read or printed.
 func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*rest.Reply[record.Page[electorate.Elector]], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
@@ -223,6 +226,8 @@ type CorrectionView struct {
 	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
 }
 
+// correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each added
+// voter's eligibility.
 func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[CorrectionInput]) (*rest.Reply[CorrectionView], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
@@ -279,6 +284,8 @@ type RollObjectionInput struct {
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
+// addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed to change the
+// roll.
 func (s *Service) objectToRoll(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {

@@ -101,6 +101,7 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 	return electorate.Read(upload.Name, upload.Content, o)
 }
 
+// previewRollImport reads an uploaded roll and reports what an import would store. It stores nothing.
 func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
@@ -132,7 +133,8 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 	return rest.Answer(v), err
 }
 
-// importElectorate stores an uploaded roll as a new version, provided that the user has accepted its report.
+// importElectorate stores an uploaded roll as a new version, provided that the user has accepted its report. It also saves
+// the user's answers about the file for the next import.
 func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
@@ -175,7 +177,8 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	return rest.Answer(v), err
 }
 
-// findFormerRoll returns the roll that a by-election can take over, or nil. It must have the same election mode.
+// findFormerRoll returns the community's last roll if a by-election can reuse it, or nil. Both elections must have the same
+// mode.
 func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
 	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil

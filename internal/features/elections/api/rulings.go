@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// rulingsOn returns the rulings that the pages of an election show: those about it, and the postponements that were asked for or
-// approved while it ran.
+// rulingsOn returns the rulings that the pages of an election show: those about the election and, while it is open, its
+// community's postponements that are pending or were approved since it began.
 func rulingsOn(all electing.Rulings, c record.Case, community string) electing.Rulings {
 	shown := all.About(c.Number)
 	for _, r := range all.In(community) {
@@ -42,12 +42,14 @@ func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	}
 }
 
+// applyRulings updates the row's outcome for rulings that have declared the election, or a winner's seat, void.
 func (r *ElectionRow) applyRulings(rulings electing.Rulings) {
 	if r.Outcome != nil {
 		r.Outcome = new(r.Outcome.afterRulings(rulings))
 	}
 }
 
+// afterRulings returns the outcome as changed by rulings that declare the election wholly or partly void.
 func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	switch {
 	case rulings.Void():
@@ -58,8 +60,8 @@ func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	return o
 }
 
-// withRulingNotices adds the notices of rulings to those of their election, in the order of publication: residents look for them on its
-// public page.
+// withRulingNotices returns an election's notices together with those of its rulings, in the order of publication. Residents
+// look for both on the election's public page.
 func (s *Service) withRulingNotices(ctx context.Context, kase record.Case, notices []record.Notice) ([]record.Notice, error) {
 	all, err := s.Terms.Rulings(ctx)
 	if err != nil || len(all) == 0 {

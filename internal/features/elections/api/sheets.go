@@ -107,6 +107,8 @@ func (s *Service) isFreeOfRecusal(ctx context.Context, kase record.Case, work pr
 	return h.Why == "", err
 }
 
+// sheetView returns a station's count sheet as the user with the id who sees it. Until two entries agree it has only that
+// user's figures. enters is whether the user may enter sheets.
 func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
 	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
 	for _, e := range []*count.Entry{s.First, s.Second} {
@@ -146,6 +148,8 @@ func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
 
 var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
 
+// enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
+// entries come from two people.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

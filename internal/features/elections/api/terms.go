@@ -63,6 +63,7 @@ func (s *Service) editableTermPaths(ctx context.Context) ([]string, error) {
 	return g.Paths, err
 }
 
+// listTerms returns the terms of the committees that the user may see, earliest end first.
 func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[TermList], error) {
 	rules, err := s.Terms.TermRules(ctx, access.From(ctx).District)
 	if err != nil {

@@ -36,7 +36,7 @@ type StreetTotal struct {
 	Share     string `json:"share" doc:"rounded down to two places"`
 }
 
-// add counts an election. refilled is when its community began the latest by-election that is completed.
+// add adds an election to the totals. refilled is when the community's latest completed by-election began.
 func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.mainBallot()
@@ -71,6 +71,7 @@ func (s *Service) electionTotals(ctx context.Context, in *unitInput) (*rest.Repl
 	return rest.ReplyOf(s.sumByStreet(ctx, cases, planned))
 }
 
+// sumByStreet sums up the latest full election of each community, by street. planned holds the schedules of cases, in order.
 func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {
 	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计", Share: rules.PercentFloor(0, 0)}}
 	units, err := s.Access.Units(ctx)

@@ -47,6 +47,8 @@ func Answers() document.Kind {
 	})
 }
 
+// listAnswers returns the written answer to a complaint once its decision is published, a placeholder before that, and
+// nothing for a withdrawn complaint.
 func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer], error) {
 	var form struct {
 		By, Round, Reason string

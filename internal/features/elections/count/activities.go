@@ -32,7 +32,7 @@ type Opening struct {
 	N       int              `json:"n"`
 	Kind    Kind             `json:"kind"`
 	Day     calendar.Date    `json:"day"`
-	Figures map[string]int64 `json:"figures,omitempty"` // of the case, for the first ballot
+	Figures map[string]int64 `json:"figures,omitempty"` // the case's legal figures, for the first ballot
 	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
 	// Revised marks the count of a ballot whose result is published, after a person has left or was found unfit.
 	Revised bool `json:"revised,omitempty"`
@@ -71,7 +71,7 @@ func (j Judged) ForWitness() string {
 	return text
 }
 
-// OpenBallot prepares a ballot, so that its sheets can be entered.
+// OpenBallot builds the n-th ballot from the case's current form and stores it, so that its sheets can be entered.
 func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
@@ -142,7 +142,8 @@ func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.
 	return procedure.AsBlockReason(Ready(ctx, c.Store, number))
 }
 
-// Ready returns a refusal while count sheets are missing or differ. Both the API and the workflow use it.
+// Ready returns a refusal while count sheets of a case's last ballot are missing or differ. Both the API and the workflow
+// use it.
 func Ready(ctx context.Context, r Reader, number string) error {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil {
@@ -159,7 +160,9 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.CheckReady(sheets)
 }
 
-// CountBallot counts the last ballot. It may be called again after a winner's election has become void.
+// CountBallot counts ballot o.N and stores the result. If the sheets are not ready it returns the reason in Why; if they are
+// impossible together it also sets them aside for a new entry. It may be called again after a winner's election has become
+// void.
 func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)

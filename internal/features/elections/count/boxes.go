@@ -42,7 +42,7 @@ func (b Ballot) LatestDecision(station string, measures ...electing.Measure) ele
 	return electing.Incident{}
 }
 
-// Box returns what has been decided about a station.
+// Box returns a station's state, day and hours under the decisions in force.
 func (b Ballot) Box(station string) electing.BallotBox {
 	box, voting := electing.BallotBox{Name: station}, electing.BoxOpen
 	for _, i := range b.decisionsInForce(station) {
@@ -64,7 +64,8 @@ func (b Ballot) Box(station string) electing.BallotBox {
 	return box
 }
 
-// Boxes returns every station with what is on record of it. handed is the number of handouts by station.
+// Boxes returns the Box of every station, with whether its sheet was entered and how many ballot papers it issued. handed is
+// the number of handouts by station.
 func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []electing.BallotBox {
 	boxes := make([]electing.BallotBox, len(b.Stations))
 	for i, station := range b.Stations {
@@ -114,7 +115,7 @@ func (b Ballot) LastDay() calendar.Date {
 	return last
 }
 
-// BoxNote says in one sentence what has been decided about a station; empty: nothing.
+// BoxNote says in one Chinese sentence what has been decided about a station, or returns "" if nothing has.
 func (b Ballot) BoxNote(station string) string {
 	box := b.Box(station)
 	switch {

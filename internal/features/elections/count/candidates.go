@@ -19,7 +19,9 @@ func (b Ballot) nextRunners(r Result) []rules.Runners {
 	return nil
 }
 
-// assessCandidates sets r.Runners, j.Changed, j.Short and j.Unvetted. b.Result is the earlier count, if any.
+// assessCandidates completes a count: it sets the runners-up in r, and in j whether a revised result differs, whether the
+// next ballot lacks candidates, and how many winners are not vetted. b.Result is the earlier count, if any; list holds the
+// current candidates.
 func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
 	r.Runners = b.nextRunners(*r)
 	if old := b.Result; old != nil && o.Revised {

@@ -27,8 +27,8 @@ func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	return c.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: c.Now()}, stations)
 }
 
-// Decide adds an incident and drops a result that was counted without it. stations are those of the form. It returns false if the ballot
-// has the incident already.
+// AddIncident appends a decision about stations, and drops a result that was counted without it. stations are those of the
+// case's form. It returns false if the ballot has the incident already.
 func (b *Ballot) Decide(i electing.Incident, stations []electing.Station) bool {
 	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
 		return false

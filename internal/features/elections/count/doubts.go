@@ -76,6 +76,7 @@ func (b Ballot) mobileVoters(station string) int64 {
 	return 0
 }
 
+// findDoubts returns what is implausible in a station's entry, such as more ballot papers returned than issued.
 func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	s := b.knownSpellings().respellSheet(e.Count)
 	switch lost := s.Issued - s.Returned; {

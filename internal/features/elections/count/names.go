@@ -60,7 +60,8 @@ func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 	return rules.CountSheet{}.Plus(s)
 }
 
-// checkWriteIns refuses a write-in whose bare name is that of a candidate who stands under a remark: it may or may not be the candidate.
+// checkWriteIns refuses an ambiguous write-in: a bare name that equals the name of a candidate who is listed with a remark
+// in brackets.
 func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	var candidates []string
 	for _, c := range b.Contests() {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Prepare returns the ballot that follows the former ones, without its day. list holds the current candidates. Both the ballot
-// papers that are printed in advance and the ballot that opens on the day come from it.
+// Prepare returns the ballot that follows the former ones, without its day. list holds the current candidates. It serves
+// both the ballot papers that are printed in advance and the ballot that opens on the day.
 func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
 	var last Ballot
 	if len(former) > 0 {

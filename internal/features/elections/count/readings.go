@@ -10,13 +10,13 @@ import (
 type Reading struct {
 	Entry
 	Station string
-	Round   int // of the ballot, when it was entered
+	Round   int // the ballot's recount round at the time of the entry
 	// Differs names the lines in which it differed from the other person's entry.
 	Differs []string
-	Agreed  bool // it settled the sheet
+	Agreed  bool // the entry matched the other person's
 }
 
-// Readings derives the individual entries from the successive versions of one sheet, oldest first.
+// Readings derives the individual entries from the successive versions of one count sheet, oldest first.
 func Readings(round int, versions []Sheet) (all []Reading) {
 	var before Sheet
 	for _, s := range versions {
@@ -35,6 +35,7 @@ func Readings(round int, versions []Sheet) (all []Reading) {
 	return all
 }
 
+// reading returns an entry together with how the sheet's two entries compare.
 func (s Sheet) reading(e Entry, station string, round int) Reading {
 	r := Reading{Entry: e, Station: station, Round: round, Agreed: s.Agreed()}
 	for _, d := range s.Differences() {

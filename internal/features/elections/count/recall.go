@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// PastCountResults lists what CountBallot may have returned in the past, the likeliest first. It writes nothing.
+// PastCountResults lists what CountBallot may have returned in a past call, the likeliest first. It writes nothing.
 func PastCountResults(ctx context.Context, c Activities, call record.PastCall) ([]any, error) {
 	o := call.Args[0].(Opening)
 	c.Store = readOnlyStore{c.Store}

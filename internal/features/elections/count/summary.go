@@ -21,7 +21,8 @@ type Annulled struct {
 	Repeated bool   `json:"repeated,omitempty"` // a later election of the community is completed and stands
 }
 
-// AnnulledElections returns those of some elections that are wholly void. It writes nothing.
+// AnnulledElections returns the elections among numbers that a ruling has declared wholly void, and whether each was
+// repeated. It writes nothing.
 func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (all []Annulled, err error) {
 	rulings, err := a.Rulings(ctx)
 	if err != nil {

@@ -54,6 +54,8 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	return r, nil
 }
 
+// sumSheets adds up the agreed sheets of the stations that count, and notes the void, over-full and implausible ones. It
+// elects nobody.
 func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })

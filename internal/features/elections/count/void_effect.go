@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// IfVoided returns what voiding some boxes would do to the result. former are the ballots before this one.
+// IfVoided returns what voiding some boxes would do to the result. former are the ballots before this one. takePart is
+// whether the voters of these boxes still count towards the turnout.
 func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool) electing.VoidEffect {
 	void := electing.Decision{Measure: electing.VoidBox, Issued: map[string]int64{}, TakePart: takePart}
 	for _, box := range boxes {
@@ -112,7 +113,8 @@ func outcomeKey(r rules.ElectionResult) string {
 	return text
 }
 
-// voidBoxTurnout returns the ballots of void boxes whose voters count as taking part. They are void for every office.
+// voidBoxTurnout returns a sheet for the void boxes whose voters count as taking part. Its ballots are void for every
+// office. With signs it also counts these voters as signed in.
 func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	var voters int64
 	for _, station := range b.VoidStations() {
@@ -131,7 +133,8 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	return s
 }
 
-// incidentNotes returns the sentences that a result says about the decisions in force, and the effect of its void boxes.
+// incidentNotes returns a Chinese sentence for each station with a decision in force, and the effect of the void boxes on
+// the result.
 func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {

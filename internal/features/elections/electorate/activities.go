@@ -33,7 +33,8 @@ type Changes struct {
 	Corrected bool  `json:"corrected"`
 }
 
-// ElectorateChanges reports whether a roll was corrected after it was published with some number of voters.
+// ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication. published
+// and voters are the time of that publication and the number of voters in it.
 func (c *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
 	versions, err := c.Store.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 {
@@ -43,7 +44,8 @@ func (c *Activities) ElectorateChanges(ctx context.Context, number string, publi
 	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || newest.Version > 1 && newest.At.After(published)}, nil
 }
 
-// CopyElectorate gives a repeated election the settled roll of the void one. The voters keep their numbers.
+// CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters keep
+// their numbers. It does nothing if the void election has no stored roll.
 func (c *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
 	versions, err := c.Store.ElectorateVersions(ctx, to)
 	if err != nil {

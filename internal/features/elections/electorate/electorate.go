@@ -49,8 +49,8 @@ type Elector struct {
 
 // Prints are the keyed digests by which a person is matched across rolls. They do not reveal the identity number.
 type Prints struct {
-	Number string `json:"number,omitempty" hidden:"true"` // of the complete number; empty: it was masked
-	Shown  string `json:"shown,omitempty" hidden:"true"`  // of the name and of what a masked number shows
+	Number string `json:"number,omitempty" hidden:"true"` // digest of the full identity number; empty if that was masked
+	Shown  string `json:"shown,omitempty" hidden:"true"`  // digest of the name and the masked identity number
 }
 
 func newPrints(key identity.Key, name string, n identity.Number) Prints {
@@ -126,7 +126,7 @@ type Place struct {
 // Former is an earlier roll of a community.
 type Former struct {
 	Case   string `json:"case"`
-	Day    string `json:"day"` // on which people voted by it
+	Day    string `json:"day"` // the election day of that case
 	Voters int    `json:"voters"`
 }
 
@@ -145,7 +145,8 @@ type Reader interface {
 	ElectorateGroups(ctx context.Context, number string) ([]ResidentGroup, error)
 	// RollVoters returns a page of the newest version's voters, by number.
 	RollVoters(ctx context.Context, number string, f Filter, after string, limit int) ([]Elector, error)
-	// OnRolls finds people on the newest rolls of other communities of the district that elect within a year of the same day.
+	// OnRolls returns those of the voters who are on the newest roll of another community of the district that elects within a
+	// year of p.Day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
 	// Namesakes returns the voters of the newest version who have one of the names, compared with NormalizeName, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
@@ -157,9 +158,9 @@ type Reader interface {
 	Compositions(ctx context.Context, numbers []string) (map[string]Composition, error)
 	// Handouts returns the ballot papers that the given voters have collected, by voter number.
 	Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]Handout, error)
-	// Attendance returns how many have collected a ballot paper, against the roll of that time.
+	// Attendance returns how many voters have collected a ballot paper, out of those on the roll at the time of the ballot.
 	Attendance(ctx context.Context, number string, ballot int) (Attendance, error)
-	// Came returns how many ballot papers were collected in each ballot of the cases.
+	// Came returns how many ballot papers were collected, by case number and ballot.
 	Came(ctx context.Context, numbers []string) (map[string]map[int]int, error)
 }
 
@@ -180,7 +181,7 @@ type Store interface {
 	// HandOut records that a voter collected a ballot paper. It is idempotent for the same official; anybody else
 	// gets CodeHandout, because no voter gets a second ballot paper.
 	HandOut(ctx context.Context, number string, h Handout) (Handout, error)
-	// TakeBackHandout undoes a handout that was recorded by mistake. By, Name and At identify who undoes it.
+	// TakeBackHandout undoes a handout that was recorded by mistake. h.Name and h.At say who undoes it, and when.
 	TakeBackHandout(ctx context.Context, number string, h Handout) error
 }
 
@@ -196,8 +197,8 @@ const (
 	CodeHandout   = "electorate.handout"   // a second ballot paper, or one before the roll is settled
 )
 
-// Ready refuses to settle a roll while an objection has no answer, or a voter is on the roll of another community
-// too (art. 16). Both the API and the workflow use it. An election without a roll of its own has nothing to settle.
+// Ready returns a refusal while a roll cannot be settled: an objection has no answer, or a voter is on the roll of another
+// community too (art. 16). Both the API and the workflow use it. An election without a stored roll is always ready.
 func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	roll, err := r.Electorate(ctx, number)
 	if err != nil || roll.Version == 0 || roll.Settled {

@@ -10,9 +10,9 @@ import (
 // on the ballot paper.
 type Handout struct {
 	Ballot  int       `json:"ballot"` // which vote of the case, from 1
-	No      string    `json:"no"`     // of the voter on the roll
+	No      string    `json:"no"`     // the voter's number on the roll
 	Station string    `json:"station"`
-	By      string    `json:"by"` // who noted it
+	By      string    `json:"by"` // the user who recorded the handout
 	Name    string    `json:"name"`
 	At      time.Time `json:"at"`
 }

@@ -17,26 +17,26 @@ import (
 type Occasion struct {
 	Day    calendar.Date // election day, to which ages and months of work are computed
 	Mode   rules.ElectionMode
-	Months int64 // of work here that a community worker needs
+	Months int64 // months of work in the community that a community worker needs
 	// Residence is the months of living here that a resident without local hukou needs, by ResidenceLaw; 0: no minimum.
 	Residence    int64
 	ResidenceLaw string
-	Key          identity.Key      // under which people are found on two rolls: one for all elections of a district
-	Answers      map[string]string // to the questions of an earlier reading, by their IDs
-	Current      []Elector         // the newest version of the roll
-	// Add: the file is added to Current and does not replace it. A file of corrections always is.
+	Key          identity.Key      // the district's digest key, which matches people across rolls
+	Answers      map[string]string // the user's answers to an earlier report's questions, by ID
+	Current      []Elector         // the voters of the roll's newest version
+	// Add adds the file to Current instead of replacing it. A file of corrections is always added.
 	Add bool
 }
 
 // Report is the result of reading a roll file. Nothing is stored.
 type Report struct {
 	table.Summary
-	Voters []Elector `json:"-"` // of the file, numbered
+	Voters []Elector `json:"-"` // the file's valid voters, numbered
 	Rows   int       `json:"rows"`
 	Kept   int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
 }
 
-// Read reads a roll from a file. name is the file's name.
+// Read parses and validates a roll file, and returns its voters with the report. name is the file's name.
 func Read(name string, content []byte, o Occasion) (Report, error) {
 	t, err := table.Read(name, content, spec, o.Answers)
 	if err != nil {
@@ -108,6 +108,7 @@ func parseStoredHome(home string) identity.Place {
 	return identity.Place{Room: home}
 }
 
+// readPerson parses a row. It rejects the row if a cell is invalid, and leaves it out if the person may not vote.
 func (r *reader) readPerson(row *table.Row) *draft {
 	d := &draft{row: row, home: places.Of(row)}
 	v := &d.voter
@@ -270,6 +271,7 @@ func (r *reader) checkDuplicates() {
 	homes.Compare()
 }
 
+// askIfSamePerson asks the importing user whether two similar rows are one person. It is false until the user says yes.
 func (r *reader) askIfSamePerson(a, b *draft) bool {
 	if b.row.IsStored() {
 		return false

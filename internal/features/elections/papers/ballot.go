@@ -101,7 +101,7 @@ func (e election) describeOrder(r round, c rules.Contest) string {
 	return ""
 }
 
-// ballotPaper returns the sheet for some of a round's contests.
+// ballotPaper returns the ballot paper for some of a round's contests, with its instructions.
 func (e election) ballotPaper(r round, title string, contests []rules.Contest) BallotPaper {
 	p := BallotPaper{Title: title, Instructions: []string{howToMark}}
 	for _, c := range contests {
@@ -139,7 +139,8 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	return p
 }
 
-// listBallotPapers returns a List function with a document for each poll. papers returns the sheets of a round.
+// listBallotPapers returns a document.Spec.List function that lists one ballot document for each poll. papers returns the
+// ballot papers of a round.
 func (s Source) listBallotPapers(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
 		rounds, err := s.loadRounds(ctx, e)

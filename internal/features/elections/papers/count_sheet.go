@@ -37,6 +37,7 @@ type SheetOffice struct {
 // leastWriteInLines leaves room for the different names that voters write in for a single seat.
 const leastWriteInLines = 2
 
+// sheetOffices returns the blank lines of a count sheet for each contest. writeIns adds lines for write-ins.
 func sheetOffices(contests []rules.Contest, writeIns bool) (offices []SheetOffice) {
 	for _, c := range contests {
 		o := SheetOffice{Label: fmt.Sprintf("%s（应选 %d 人）", c.Office.Label(), c.Seats), Candidates: c.Candidates}

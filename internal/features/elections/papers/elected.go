@@ -58,7 +58,8 @@ type Succession struct {
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
 
-// finalResultFact returns the fact that the last result requires no further ballot.
+// finalResultFact returns when the last result was confirmed if it requires no further ballot, and otherwise a fact that is
+// still awaited.
 func finalResultFact(all []confirmedResult) electing.Fact {
 	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
@@ -126,6 +127,7 @@ func formatYears(n int64) string {
 	return fmt.Sprintf(" %d 年", n)
 }
 
+// summary says in one Chinese sentence when the ballot was held, its turnout, and whether it is valid.
 func (a confirmedResult) summary() string {
 	state := map[rules.ElectionState]string{rules.ElectionValid: "有效", rules.ElectionTooFew: "参加的人数不够，不成立", rules.ElectionVoid: "无效"}[a.State]
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
@@ -181,6 +183,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 		})})
 }
 
+// filingFact returns when the street filed the result, or what that waits for.
 func filingFact(e election, _ []confirmedResult) electing.Fact { return e.Filed }
 
 // defineFiling defines the form with which the result goes to the street (备案表, 四川 art. 37).

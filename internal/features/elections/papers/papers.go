@@ -101,7 +101,8 @@ func listFromRecord[T any](s Source, of func(context.Context, election) ([]docum
 	}
 }
 
-// listUntilUsed is listFromRecord for a document that is filled in by hand at a poll. After the polls it is listed as used.
+// listUntilUsed is listFromRecord for a document that is filled in by hand at a poll. If there is none after a count, it
+// lists a placeholder that is marked as used.
 func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 		docs, err := of(ctx, e)
@@ -112,7 +113,7 @@ func listUntilUsed[T any](s Source, of func(context.Context, election) ([]docume
 	})
 }
 
-// checkVoterAccess guards a document that names voters. A recall has no roll, so its documents name none.
+// checkVoterAccess refuses a user who may not see the voters of a case. A recall has no roll, so everybody passes.
 func (s Source) checkVoterAccess(ctx context.Context, c document.Case) error {
 	if c.Kind == kindRecall {
 		return nil
@@ -124,7 +125,8 @@ func (s Source) checkVoterAccess(ctx context.Context, c document.Case) error {
 	return s.MayReadRoll(ctx, c.Case, form.Community)
 }
 
-// listOnceKnown returns d if the fact is on record. Otherwise it returns what the fact waits for, or nil if the case has ended.
+// listOnceKnown returns d, dated by the fact, if that is on record. Otherwise it returns a placeholder that says what is
+// awaited, or nil if nothing is or the case has ended.
 func listOnceKnown[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
 	switch {
 	case f.Known():

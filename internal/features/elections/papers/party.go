@@ -35,6 +35,7 @@ func (e partyElection) heading(at time.Time) PartyHeading {
 	return partyHeading(e.kase.UnitName(e.Community, at), e.Term)
 }
 
+// definePartyDocument defines a document of Party elections. of lists the documents of one election.
 func definePartyDocument[T any](s Source, spec document.Spec[T], of func(partyElection) []document.Document[T]) document.Kind {
 	spec.Procedures = []procedure.Kind{kindParty}
 	spec.List = func(_ context.Context, c document.Case) ([]document.Document[T], error) {
@@ -59,8 +60,8 @@ type partyVote struct {
 	writeIns int64
 }
 
-// votes returns the vote on the members, the later vote among equals while it is due, and a blank one for whatever the meeting decides
-// on the spot: a vote among equals or for open seats, and the committee's choice of its secretary.
+// votes returns the votes that need a ballot paper: that on the members, a tie-break while it is due, and a blank one for
+// what the meeting decides on the spot (a tie-break, open seats, the secretary).
 func (e partyElection) votes() []partyVote {
 	all := []partyVote{{Fact: e.Approved, id: "members", contest: rules.Contest{Seats: e.Seats, Candidates: e.Candidates}, writeIns: e.Seats}}
 	if e.RunoffDue.Known() {
@@ -72,6 +73,7 @@ func (e partyElection) votes() []partyVote {
 	return all
 }
 
+// title returns a document's title with the name of the vote appended.
 func (v partyVote) title(paper string) string {
 	switch {
 	case v.id == "blank":

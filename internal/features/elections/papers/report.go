@@ -68,7 +68,8 @@ type confirmedResult struct {
 	result count.Result
 }
 
-// loadResults returns the results in order. The event holds what the witness confirmed; the stored ballot may have been counted again.
+// loadResults returns the confirmed results of a case in order, from its events: the stored ballot may have been counted
+// again.
 func (s Source) loadResults(ctx context.Context, e election) (all []confirmedResult, err error) {
 	rounds, err := s.loadRounds(ctx, e)
 	if err != nil {
@@ -110,6 +111,7 @@ func (s Source) defineReport() document.Kind {
 		})})
 }
 
+// fillReport returns the data of the report on result a. later are the results confirmed after it.
 func (s Source) fillReport(ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult) (Report, error) {
 	b, result := a.ballot, a.result.Result
 	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
@@ -162,6 +164,7 @@ func (a confirmedResult) describeTurnout() string {
 	return ""
 }
 
+// reportOffice returns the report's table for one office, with the most votes first.
 func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
 	var contest rules.Contest
 	if at := slices.IndexFunc(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); at >= 0 {
@@ -233,6 +236,8 @@ func (a confirmedResult) describeOpenSeats() string {
 	return strings.Join(open, "、")
 }
 
+// remarks returns the report's notes on stations, on winners who are unlisted, barred or retired, and on a later result that
+// replaces this one.
 func (a confirmedResult) remarks(later []confirmedResult, retired []string) (remarks []string) {
 	r := a.result
 	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())

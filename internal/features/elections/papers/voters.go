@@ -65,7 +65,8 @@ func formatPlaces(places []electing.Place) string {
 	return "见投票时间和地点公告"
 }
 
-// requireSettledRoll returns the fact then, unless the imported roll is unsettled or erased. Without a roll, forms are blank.
+// requireSettledRoll returns then, the fact that a document waits for. It returns an awaited fact instead while the imported
+// roll is not settled, and the zero fact once the roll is erased. Without a roll, forms are blank.
 func (s Source) requireSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
@@ -185,7 +186,8 @@ func (s Source) defineRegister() document.Kind {
 		})})
 }
 
-// fillRegister lists the whole roll at a polling station, because no voter is assigned to one. A mobile box gets empty lines.
+// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the whole
+// roll, because no voter is assigned to a station. A mobile box gets empty lines.
 func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
 		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// LastPoll implements electing.BallotBoxes.
+// LastPoll returns a case's last ballot with the state of each station, or the zero value if there is no ballot.
 func (r *Reader) LastPoll(ctx context.Context, number string) (electing.StationPoll, error) {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 {
@@ -25,7 +25,7 @@ func (r *Reader) LastPoll(ctx context.Context, number string) (electing.StationP
 	return electing.StationPoll{Ballot: b.N, Day: b.Day, Voters: b.Election.Voters, Counted: b.Result != nil, Boxes: b.Boxes(sheets, came.Stations)}, err
 }
 
-// IfVoided implements electing.BallotBoxes.
+// IfVoided returns what voiding some boxes would do to the result of a case's last ballot.
 func (r *Reader) IfVoided(ctx context.Context, number string, boxes []electing.BallotBox, takePart bool) (electing.VoidEffect, error) {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 {

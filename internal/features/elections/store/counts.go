@@ -58,12 +58,12 @@ func ballotNotFound(number string, n int) error {
 	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
 }
 
-// ElectionBallots implements count.Reader.
+// ElectionBallots returns the ballots of a case, in order.
 func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ballot, error) {
 	return db.List(r.db.Read(ctx).Where("case_number = ?", number).Order("n"), "the ballots", ballotRow.ballot)
 }
 
-// CountSheets implements count.Reader.
+// CountSheets returns the sheets of a ballot's current round, ordered by station.
 func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
 	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
 	if err != nil {
@@ -120,7 +120,7 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 	return all, nil
 }
 
-// OpenBallot implements count.Store.
+// OpenBallot stores a new ballot, unless the case has one with that number.
 func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) error {
 	row, err := newBallotRow(number, b)
 	if err != nil {
@@ -129,7 +129,8 @@ func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) 
 	return db.ErrorOf(db.Once(w.db.Write(ctx), "case_number", "n").Create(&row), "open the ballot")
 }
 
-// EnterCount implements count.Store.
+// EnterCount validates one person's entry, adds it to a station's sheet and stores a version of the sheet. It refuses while
+// the polls are open, after the count, and if both entries come from one person.
 func (w *Writer) EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (sheet count.Sheet, err error) {
 	texts := []string{station, e.By, e.Name, e.Explanation}
 	for _, o := range e.Count.Offices {
@@ -191,7 +192,8 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 	return sheet, err
 }
 
-// SettleBallot implements count.Store.
+// SettleBallot stores a ballot's result. A nil result drops the stored one, and starts a recount of the stations that the
+// witness has chosen, or of all.
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
@@ -202,7 +204,7 @@ func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *coun
 	})
 }
 
-// ReopenSheets implements count.Store.
+// ReopenSheets starts a new round without sheets, if the ballot is in the given round and has no result.
 func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
 		if b.Result == nil && b.Round == round {
@@ -212,6 +214,7 @@ func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) 
 	})
 }
 
+// changeBallot runs f in a transaction while a ballot is locked, and saves the ballot if f has changed it.
 func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))

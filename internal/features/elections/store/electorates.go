@@ -104,19 +104,19 @@ func readRoll(tx *gorm.DB, number string) (rollRow, error) {
 	return row, nil
 }
 
-// Electorate implements electorate.Reader.
+// Electorate returns the state of a case's roll, or the zero value if it has none.
 func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll, error) {
 	row, err := readRoll(r.db.Read(ctx), number)
 	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled, Anonymous: row.Anonymous}, err
 }
 
-// ElectorateVersions implements electorate.Reader.
+// ElectorateVersions returns the versions of a roll, newest first.
 func (r *Reader) ElectorateVersions(ctx context.Context, number string) ([]electorate.Edition, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("version DESC")
 	return db.List(q, "the versions of a voters' roll", versionRow.version)
 }
 
-// ElectorateGroups implements electorate.Reader.
+// ElectorateGroups counts the voters of the newest version by residents' group.
 func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]electorate.ResidentGroup, error) {
 	return countGroups(r.db.Read(ctx).Where("case_number = ? AND until = 0", number))
 }
@@ -128,7 +128,7 @@ func countGroups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	return all, db.ErrorOf(result, "count the groups of a voters' roll")
 }
 
-// RollVoters implements electorate.Reader.
+// RollVoters returns up to limit voters of the newest version who match f and whose number follows after.
 func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Filter, after string, limit int) ([]electorate.Elector, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -148,7 +148,7 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 	return decryptVoters(people, rows)
 }
 
-// FormerRoll implements electorate.Reader.
+// FormerRoll returns the community's last settled roll before p.Day that is not erased, or the zero value.
 func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
 	err := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
@@ -159,7 +159,7 @@ func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Pla
 	return electorate.Former{Case: last.CaseNumber, Day: last.Day, Voters: last.Voters}, nil
 }
 
-// Compositions implements electorate.Reader.
+// Compositions counts the voters of each case's newest roll by sex, Party membership and ethnicity.
 func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string]electorate.Composition, error) {
 	all := map[string]electorate.Composition{}
 	for piece := range db.Pieces(numbers) {
@@ -187,12 +187,12 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 	return all, nil
 }
 
-// Namesakes implements electorate.Reader.
+// Namesakes returns the voters of the newest version who have one of the names.
 func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.findLinesByName(ctx, number, names, "until = 0")
 }
 
-// StruckOff implements electing.Electorates.
+// StruckOff returns the lines with one of the names that a later version of the roll has removed or replaced.
 func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.findLinesByName(ctx, number, names, "until > 0")
 }
@@ -229,7 +229,8 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 // lookupBatch is how many people one statement looks up.
 const lookupBatch = 500
 
-// OnRolls implements electorate.Reader.
+// OnRolls returns those of the voters who are on the roll of another community of the district that elects within a year of
+// p.Day.
 func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector) ([]electorate.Twice, error) {
 	day, err := calendar.ParseDate(p.Day)
 	if err != nil {

@@ -32,7 +32,7 @@ func (r handoutRow) handout() electorate.Handout {
 	return electorate.Handout{Ballot: r.Ballot, No: r.No, Station: r.Station, By: r.ByUser, Name: r.ByName, At: db.Moment(r.At)}
 }
 
-// Handouts implements electorate.Reader.
+// Handouts returns the handouts in force of the given voters, by voter number.
 func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]electorate.Handout, error) {
 	all := map[string]electorate.Handout{}
 	for piece := range db.Pieces(voters) {
@@ -47,7 +47,7 @@ func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters
 	return all, nil
 }
 
-// Attendance implements electorate.Reader.
+// Attendance counts a ballot's handouts by group and station, against the roll of that time.
 func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (electorate.Attendance, error) {
 	var papers []electorate.HandedOut
 	err := r.db.Read(ctx).Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, ballot).
@@ -67,7 +67,7 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 	return electorate.NewAttendance(list, papers), err
 }
 
-// Came implements electorate.Reader.
+// Came counts the handouts in force, by case number and ballot.
 func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int]int, error) {
 	all := map[string]map[int]int{}
 	for piece := range db.Pieces(numbers) {
@@ -90,7 +90,8 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 	return all, nil
 }
 
-// HandOut implements electorate.Store. It locks the roll's row, so only one of two stations can hand out a voter's ballot paper.
+// HandOut records that a voter collected a ballot paper, and refuses a second one. It locks the roll's row, so only one of
+// two stations can hand out a voter's ballot paper.
 func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err
@@ -138,7 +139,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 	return h, err
 }
 
-// TakeBackHandout implements electorate.Store. It is idempotent.
+// TakeBackHandout marks a voter's handout as cancelled. It is idempotent.
 func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error {
 	if err := db.CheckText(h.Name); err != nil {
 		return err

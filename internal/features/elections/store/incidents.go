@@ -18,12 +18,13 @@ import (
 // discardedBy begins handoutRow.BackBy where a repeated poll, not a person, has cancelled the handout. The index of its incident follows.
 const discardedBy = "repoll#"
 
+// discardMark returns the handoutRow.BackBy of the handouts that the repeated poll with an id has cancelled.
 func discardMark(b count.Ballot, id string) string {
 	return discardedBy + strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
 }
 
-// AddIncident implements count.Store. A repeated poll sets the sheets of its stations aside and cancels their handouts; revoking it
-// restores both.
+// AddIncident applies a decision about stations to a ballot, once. A repeated poll sets the sheets of its stations aside and
+// cancels their handouts; revoking it restores both.
 func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b
@@ -79,7 +80,7 @@ func checkAdmission(tx *gorm.DB, number string, h electorate.Handout) error {
 	return b.CheckAdmission(h.Station, discarded[h.No])
 }
 
-// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
+// Discarded returns, by voter number, the station that issued a ballot paper which a repeated poll has discarded.
 func (r *Reader) Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error) {
 	return readDiscarded(r.db.Read(ctx), number, ballot, voters)
 }

@@ -24,7 +24,7 @@ func (objectionRow) TableName() string { return "electorate_objections" }
 
 func (r objectionRow) encryptionLabel() string { return "objection " + r.ID }
 
-// RollObjections implements electorate.Reader.
+// RollObjections returns the objections to a roll, oldest first.
 func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorate.Appeal, error) {
 	var rows []objectionRow
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
@@ -39,7 +39,7 @@ func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorat
 	})
 }
 
-// AddRollObjection implements electorate.Store. The same id again changes nothing.
+// AddRollObjection stores an objection, unless the roll is settled. The same id again changes nothing.
 func (w *Writer) AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error) {
 	o.At = db.Clean(o.At)
 	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {
@@ -62,7 +62,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 	return o, err
 }
 
-// AnswerRollObjection implements electorate.Store.
+// AnswerRollObjection stores the answer to an objection. It refuses to change an earlier answer.
 func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error {
 	if err := db.CheckText(o.Answer, o.By); err != nil {
 		return err

@@ -44,7 +44,7 @@ func formatOptionalDay(d calendar.Date) string {
 	return d.String()
 }
 
-// TermRules returns the figures by which Terms computes in a district.
+// TermRules returns a district's legal figures for the terms of committees.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
 	loadRules := r.hooks[r.fullElectionKind()].TermRules
 	if loadRules == nil {

@@ -42,7 +42,8 @@ func settledError() error {
 	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
-// BringElectorate implements electorate.Store.
+// BringElectorate stores imported voters as a new version that replaces the whole roll. If they equal the newest version, it
+// returns that one.
 func (w *Writer) BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	if len(voters) == 0 {
 		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
@@ -117,7 +118,8 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 	return db.ErrorOf(tx.Create(&stored), "store a version of the voters' roll")
 }
 
-// CorrectElectorate implements electorate.Store.
+// CorrectElectorate stores a new version of a roll without the voter numbers in strike, and with more under the next
+// numbers.
 func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
@@ -160,12 +162,12 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 	return v, err
 }
 
-// SettleElectorate implements electorate.Store.
+// SettleElectorate makes the newest version of a roll final, and returns its number of voters, or 0 without a roll.
 func (w *Writer) SettleElectorate(ctx context.Context, number string) (int64, error) {
 	return w.setSettled(ctx, number, true)
 }
 
-// ReopenElectorate implements electorate.Store.
+// ReopenElectorate lets a settled roll be changed again.
 func (w *Writer) ReopenElectorate(ctx context.Context, number string) error {
 	_, err := w.setSettled(ctx, number, false)
 	return err

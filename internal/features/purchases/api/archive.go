@@ -33,7 +33,8 @@ func textFile(lines ...string) func(context.Context) ([]byte, error) {
 	return func(context.Context) ([]byte, error) { return []byte(strings.Join(lines, "\n") + "\n"), nil }
 }
 
-// archiveOffers adds the suppliers' offers, if they are opened and the session may read them.
+// archiveOffers adds to the archive the opened offers that the user may read, with their files, password resets and final
+// prices. Unopened and replaced offers are listed by fingerprint only.
 func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
@@ -126,6 +127,7 @@ func offerLines(o OpenedOffer, words archiveWords) []string {
 	return append(lines, "说明：", o.Statement)
 }
 
+// finalLines returns a round of final prices as lines of Chinese text, headed by name.
 func finalLines(name string, f FinalPriceRound) []string {
 	lines := []string{name, "截止时间：" + preciseTime(f.Until)}
 	for _, p := range f.Prices {
@@ -247,6 +249,7 @@ func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cas
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
+// bookLines returns a contract's terms and entries as lines of Chinese text. place returns a community's name by its code.
 func bookLines(h visibleContract, place func(code string) string) []string {
 	b := h.book
 	lines := []string{"合同编号：" + b.Number, "合同名称：" + b.Title, "承接单位：" + b.Provider.Label() + " " + b.Provider.Code, "合同金额：" + rules.Yuan(b.Price) + " 元",

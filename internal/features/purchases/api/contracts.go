@@ -129,6 +129,8 @@ func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[s
 	})
 }
 
+// visibleContracts returns the contracts whose buyer or communities the user sees. A unit limits them to that unit and those
+// below it.
 func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
@@ -208,6 +210,7 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	return h, nil
 }
 
+// getContract returns the page of a visible contract, with what its case adds and what the user may do to each entry.
 func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
@@ -240,6 +243,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 // ledgerAccounts are the accounts in the order in which the contract's page shows them.
 var ledgerAccounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
 
+// contractView builds a contract's page from its book alone.
 func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
 	b := h.book
 	place := func(code string) string { return h.units[code].Name }

@@ -28,7 +28,8 @@ func isArchived(b *contracts.Book, kase record.Case) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
-// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and marks one that the case must record.
+// checkEntryAgainstCase refuses an entry that would contradict the contract's case. It sets e.Corrects if the case must
+// record the entry as a correction.
 func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
 	kase, err := s.loadContractCase(ctx, b)

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// completeForm completes the form of a task and checks it against what the intake cannot read.
+// completeForm checks a task's form before it is submitted. At the signing it blocks a contract number that is taken; at the
+// evaluation it adds the stored marks and the signs of collusion.
 func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
 	const field = "contract_no"
 	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {

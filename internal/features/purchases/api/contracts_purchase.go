@@ -77,7 +77,8 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 	return &cases.CaseContract{}, nil
 }
 
-// communityFeedback returns what the communities have answered in the purchase of a contract, if the session accepts the service.
+// communityFeedback returns what the communities have answered in the purchase of a contract, or nil unless the user is its
+// buyer.
 func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
 	if !h.may.Buy {
 		return nil, nil
@@ -90,7 +91,8 @@ func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]s
 	return heard(ctx, h.book.Case)
 }
 
-// ledgerBlockers blocks the answers of a task that wait for an entry in the contract's ledger, so that nothing is entered twice.
+// ledgerBlockers blocks a task's forward answers until the contract's ledger has the entry that its stage needs, so that
+// nothing is entered twice.
 func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	settles := s.Hooks[p.Kind].Settles
 	if settles == nil {

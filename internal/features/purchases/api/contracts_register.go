@@ -96,7 +96,7 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	return err
 }
 
-// otherPurchases returns what a unit and the units merged into it have bought, without the contract id.
+// otherPurchases returns what a unit and the units merged into it have bought, except for the contract with that id.
 func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, hooks := range s.Hooks {
@@ -123,8 +123,8 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 	return earlier, nil
 }
 
-// warnOfProviderCode warns of a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
-// only suppliers with whom the buyer deals: otherwise the warning would reveal who has registered to bid.
+// warnOfProviderCode adds a warning to e if a supplier with another name and a mandate has registered the provider's credit
+// code. It considers only suppliers with whom the buyer deals: otherwise the warning would reveal who has registered to bid.
 func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
@@ -165,7 +165,8 @@ func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e
 	return nil
 }
 
-// checkSettlement asks the case of a grant whether its project is over. One whose work is all accepted is settled early with a warning.
+// checkSettlement refuses to settle a grant whose project is not over. If all its work is accepted, it adds a warning to e
+// instead.
 func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
 	if !b.Unsettled() {
 		return nil

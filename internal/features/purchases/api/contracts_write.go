@@ -111,6 +111,8 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	})
 }
 
+// attemptRegistration checks the buyer's right and the terms, claims the buyer's purchases, creates the book and notifies
+// its reviewers. It is one attempt of registerContract.
 func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -182,7 +184,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
-// writeContract adds an entry to the book of a contract.
+// writeContract adds an entry to a contract's book. It claims the buyer's purchases, so that concurrent writes are ordered.
 func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
@@ -196,6 +198,8 @@ func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEnt
 	})
 }
 
+// attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, and requests any review or
+// amendment that it needs. It is one attempt of writeContract.
 func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
@@ -274,7 +278,8 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	return s.getContract(ctx, &in.IDPath)
 }
 
-// requestFollowUp asks for what a written entry needs: a review, or an amendment of the contract's case.
+// requestFollowUp notifies the reviewers of the entry with a key, or opens an amendment task in the contract's case, if the
+// entry needs either.
 func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {

@@ -103,7 +103,7 @@ type Reader interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 }
 
-// Outbox queues messages to officials and suppliers. Tell is idempotent by source and holder.
+// Outbox queues messages to officials and suppliers. QueueMessages is idempotent by source and holder.
 type Outbox interface {
 	QueueMessages(ctx context.Context, list []notify.Message) error
 }

@@ -39,6 +39,7 @@ type DraftedDocument struct {
 	Word  []byte `json:"word" doc:"the .docx file"`
 }
 
+// draftDocument fills a document with what has been typed in an open task. It stores nothing.
 func (s *Service) draftDocument(ctx context.Context, in *rest.CaseBody[DocumentDraft]) (*rest.Reply[DraftedDocument], error) {
 	if !slices.ContainsFunc(s.documentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
 		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "这种文书没有草稿。")

@@ -53,6 +53,7 @@ type meeting struct {
 
 var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
+// loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if there can be none.
 func (s *Service) loadMeeting(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
@@ -73,6 +74,7 @@ type completedReport struct {
 	findings []procedure.Finding
 }
 
+// buildCompletedReport adds the members' stored marks and the signs of collusion to the form of an evaluation report.
 func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json.RawMessage) (c completedReport, err error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
 	if err != nil {
@@ -139,6 +141,7 @@ type TypedEvaluation struct {
 	Form json.RawMessage `json:"form" doc:"as it would be sent with the answer"`
 }
 
+// computeEvaluation returns the scores and ranks for a report that is being typed. It stores nothing.
 func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[TypedEvaluation]) (*rest.Reply[Evaluation], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
@@ -151,6 +154,8 @@ func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[Typed
 	return s.evaluationView(ctx, m, done, typed.Task.Round)
 }
 
+// getCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user who
+// may not see the score sheets.
 func (s *Service) caseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
 	none := rest.Answer(Evaluation{Members: []CommitteeMember{}, Signs: []purchasing.Sign{}})
 	c, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
@@ -195,6 +200,8 @@ func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Ta
 	return last, err
 }
 
+// evaluationView returns the standings, members and signs of a report. sitting is the round of the evaluation stage in which
+// links are valid.
 func (s *Service) evaluationView(ctx context.Context, m meeting, c completedReport, sitting int) (*rest.Reply[Evaluation], error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
 	v := Evaluation{Standings: &standings, Members: []CommitteeMember{}, Signs: append([]purchasing.Sign{}, c.report.Signs...)}

@@ -24,6 +24,7 @@ type ScoringLink struct {
 	Hours int    `json:"hours" doc:"for which it works at most"`
 }
 
+// inviteMember issues a scoring link for a member whom the typed report lists. The member's earlier link stops working.
 func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInvitation]) (*rest.Reply[ScoringLink], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
@@ -68,6 +69,7 @@ type MemberChange struct {
 	Why    string `json:"why,omitempty" maxLength:"300" doc:"needed except to revoke"`
 }
 
+// changeMember revokes a member's link, asks the member to review the marks, or replaces or reinstates the member.
 func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, json.RawMessage("{}"))
 	if err != nil {

@@ -65,6 +65,7 @@ func (s *Service) expertPages() http.Handler {
 	return rest.NoStore(pages)
 }
 
+// expertRoute adapts a handler of the experts' pages to gin: it reads a posted form, limits the time and renders the page.
 func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		var form rest.Form
@@ -82,6 +83,7 @@ func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 	}
 }
 
+// showExpert renders an expert's page with the message of err, or redirects to page.next.
 func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	status := http.StatusOK
 	if err != nil {
@@ -123,12 +125,13 @@ func browserCookie(g *gin.Context) string {
 	return cookie
 }
 
+// matchesBrowser returns a test of whether a member's link is bound to the request's browser.
 func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 	return func(m *committee.Member) bool { return m.UsedBy(browserCookie(g)) }
 }
 
-// openExpertLink checks the secret of a link and shows the declaration. It stores nothing, so the clerk or a chat program can open a
-// link without using it up.
+// openExpertLink checks the secret of a link, sets the browser's cookie and shows the declaration. It stores nothing, so the
+// clerk or a chat program can open a link without using it up.
 func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
@@ -163,6 +166,8 @@ func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVi
 	return err
 }
 
+// declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is bound
+// to this browser.
 func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	secret, cookie := form.Line("secret"), browserCookie(g)
 	opens := func(m *committee.Member) bool { return m.Opens(secret) }
@@ -227,6 +232,8 @@ func (s *Service) showScoring(ctx context.Context, g *gin.Context, _ rest.Form) 
 	return page, err
 }
 
+// saveMarks stores the marks that a member has typed. If any is invalid it stores none, and shows them again with the
+// errors.
 func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {

@@ -19,7 +19,7 @@ type expertPage struct {
 	Error  string
 	Saved  bool
 	Path   string
-	Secret string // of the link, until the member has declared
+	Secret string // the link's secret, until the member has declared
 	Title  string
 	Buyer  string
 	Name   string
@@ -44,7 +44,7 @@ type expertBidder struct {
 	Statement string
 	Files     []expertFile
 	Cells     []expertCell
-	Total     string // of the saved sheet
+	Total     string // the total of the saved marks
 }
 
 type expertFile struct{ Name, URL string }
@@ -132,6 +132,7 @@ func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines 
 	return lines
 }
 
+// setOffer copies an online offer into the bidder's row. files is the path under which its files are served.
 func (b *expertBidder) showOffer(o openedOffer, files string) {
 	b.Online, b.Project, b.Price, b.Statement = true, o.Project, rules.Yuan(o.Price), o.Statement
 	for _, l := range o.Lines {
@@ -142,7 +143,7 @@ func (b *expertBidder) showOffer(o openedOffer, files string) {
 	}
 }
 
-// storedSigns returns the signs of collusion among the bidders that the opening has recorded.
+// findSignsFromStoredForm computes the signs of collusion among the bidders on the case's stored form.
 func (s *Service) storedSigns(ctx context.Context, m meeting) ([]purchasing.Sign, error) {
 	form, err := s.Reader.CaseForm(ctx, m.Case)
 	if err != nil {

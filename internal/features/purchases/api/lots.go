@@ -119,6 +119,7 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 	return views, err
 }
 
+// addLotStatus sets a lot's path and public status, which also says whether the supplier who has made an offer.
 func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Supplier) error {
 	c, err := s.Reader.Case(ctx, access.Everything, v.Case)
 	if err != nil {
@@ -147,8 +148,8 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	return nil
 }
 
-// groupLots lists a project once, in the place of the lots that take offers under its notice. A lot for which the reader has made an offer,
-// or which has gone on by itself, is listed as any purchase.
+// groupLots removes from a list the lots that take offers under their project's notice, and counts them in the project's
+// entry. A lot stays if the supplier has an offer in it, or if it has gone on by itself.
 func groupLots(all []tenderView) []tenderView {
 	at := map[string]int{}
 	for i, t := range all {

@@ -72,6 +72,7 @@ func (s *Service) publishesNotices(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
 
+// loadNotices returns a case's notices with their duties and placements. It is empty for the procedures of other features.
 func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices, err error) {
 	if !s.publishesNotices(c.Kind) {
 		return p, nil
@@ -154,6 +155,7 @@ func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure
 	return by, may, nil
 }
 
+// listCasePlacements returns the notices of a visible case, each with where it was published outside.
 func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -186,7 +188,8 @@ func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.
 	return rest.Answer(out), nil
 }
 
-// placeNotice stores a placement, and then logs it in the case. A repeated request completes what the first left undone.
+// recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the case.
+// Only the notice's publisher may. A repeated request completes what the first left undone.
 func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEntry]) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 type publicNotice struct {
 	Title, Label, Text, Signed, Day string
 	EndsContract, Cancels           bool
-	Refund                          calendar.Date // of the deposits
+	Refund                          calendar.Date // the last day to refund the deposits
 	Files                           []publicFile
 	Placed                          *publicPlacement
 }
@@ -106,7 +106,7 @@ type noticeBoard struct{ Hearings, Intents, Recent []listedNotice }
 // listedNotice is a line of a noticeBoard.
 type listedNotice struct {
 	Title, Path, Buyer, Day string
-	Until                   calendar.Date // of a hearing
+	Until                   calendar.Date // the last day of a hearing
 	from                    time.Time
 	early                   bool
 }
@@ -135,7 +135,8 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 	return list, nil
 }
 
-// add lists the notices of a case while they run. A hearing runs to its last day, and an intention until suppliers are invited.
+// add adds a case's current notices to the board: recent ones, a hearing until its last day, and an intention until
+// suppliers are invited. list must not be empty.
 func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Date) {
 	for _, n := range slices.Backward(list) {
 		if !n.early && calendar.DateOf(n.from).DaysUntil(today) <= recentDays {

@@ -50,7 +50,7 @@ func (p caseNotices) voidLine(n record.Notice) string {
 // text returns the text of a notice, headed by the reason if it is void.
 func (p caseNotices) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
 
-// markNotices implements cases.Extension.MarkNotices.
+// markNotices marks the void notices in place: it appends 已作废 to the title, and puts the reason before the text.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	p, err := s.loadNotices(ctx, c)
 	for i, n := range notices {

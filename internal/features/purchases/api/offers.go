@@ -83,14 +83,15 @@ type openedRounds struct {
 	former []bidding.Former // replaced or withdrawn before the opening
 	last   bidding.Round
 	opened []bidding.Round
-	unit   string // of the buyer
+	unit   string // the buyer's unit code
 	tender purchasing.Tender
-	count  int    // of all rounds
+	count  int    // the number of rounds
 	state  string // as in CaseOffers
 }
 
-// loadOpenedOffers returns the offers of round no. With 0 it returns those that count now: of all rounds of an extended call for
-// projects, or of the last round of a purchase.
+// loadVisibleOffers decrypts the opened offers of round no. With 0 it returns those that count now: of all rounds of an
+// extended call for projects, or of the last round of a purchase. A user who sees the case but neither conducts nor examines
+// it gets the state "none" and no error.
 func (s *Service) loadOpenedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
@@ -145,6 +146,8 @@ type offersInput struct {
 	Round int `query:"round" minimum:"0" doc:"from 1; 0: those that count now"`
 }
 
+// getCaseOffers returns the offers that the user may read, with the former offers, password resets and final prices of their
+// rounds.
 func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
 	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)
 	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
@@ -210,6 +213,7 @@ func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stre
 	return rest.StoredFile(s.Logger, f.Name, f.Type, int64(len(content)), io.NopCloser(bytes.NewReader(content))), nil
 }
 
+// openOfferFile decrypts a file of an opened offer. For a user who may not read the offers, the file is not found.
 func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
 	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
 	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)

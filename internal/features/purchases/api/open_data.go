@@ -66,7 +66,8 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	return kase, d, err
 }
 
-// loadReleaseSources reads the purchase or the call to which a case belongs, with its lots or projects and their books. It completes pub.
+// loadReleaseSources reads the notices and contract books of the purchase or call to which a case belongs, and of its lots
+// or projects. It sets the buyer, page address and renewed process in pub. Without a notice it returns nil.
 func (s *Service) loadReleaseSources(ctx context.Context, number string, pub *contracts.Publication) ([]contracts.Source, error) {
 	root, d, err := s.loadDisclosure(ctx, number)
 	if err == nil && d.Parent != "" {
@@ -131,7 +132,7 @@ func (s *Service) renewalsOf(ctx context.Context, number string, d purchasing.Di
 	return notices, nil
 }
 
-// booksOf returns every book that was begun for a case, oldest first.
+// booksOf returns the books of all contracts that were registered for a case, void ones too, oldest first.
 func (s *Service) booksOf(ctx context.Context, number string, summaries []contracts.Summary) (books []contracts.StoredBook, err error) {
 	for _, c := range summaries {
 		if c.Case != number {
@@ -256,6 +257,7 @@ func (s *Service) getOpenData(ctx context.Context, _ *rest.None) (*rest.Reply[Op
 	return rest.Answer(OpenDataSettings{OpenDataPrefix{prefix}, may}), err
 }
 
+// setOpenData validates and stores the ocid prefix of the user's district.
 func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]) (*rest.Reply[OpenDataSettings], error) {
 	district, _, err := s.prefixDistrict(ctx)
 	if err != nil {

@@ -31,7 +31,7 @@ const (
 	supplierIdle         = 2 * time.Hour // an offer is not written in half an hour
 )
 
-// supplierRoute is what the template shows.
+// supplierPage is the data of the template of a suppliers' page.
 type supplierPage struct {
 	Show      string // the file in templates/pages
 	Title     string
@@ -58,7 +58,7 @@ type supplierPage struct {
 	Resets    []ownReset
 	LastReset string          // when the password was last reset, or a reset requested; empty if not recently
 	Sends     string          // the channels that send reset codes, in Chinese; empty if none does
-	Mails     bool            // mail is one of them
+	Mails     bool            // reset codes can be sent by mail
 	Personal  personal.Notice // the privacy notice for the registration
 	Framed    bool            // the page is shown in a frame, where the browser may refuse the cookie
 	Today     string

@@ -61,6 +61,7 @@ func shownNoticeVersion(form rest.Form) int {
 	return personal.NoticeVersion(personal.Supplier, version).Version
 }
 
+// registerSupplier creates a supplier's account and signs it in. It limits the registrations from one network address.
 func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := registerPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
@@ -108,6 +109,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 
 var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
 
+// supplierLogin checks a supplier's credit code and password, and starts its session.
 func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := loginPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {

@@ -43,7 +43,8 @@ func (d dealings) visibleMandate(all bidding.Mandates) (shown bidding.Mandate) {
 	return shown
 }
 
-// dealingsIn returns the dealings, with the given suppliers, of the buyer of some purchases.
+// dealingsIn returns which of the suppliers have written about one of the tenders or have an opened offer in it, and which
+// rounds are still sealed.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
 	d := dealings{lastOpened: map[string]time.Time{}}
 	for _, t := range tenders {
@@ -108,7 +109,8 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	}, suppliers...)
 }
 
-// ownSupplier returns a supplier with whom the session deals, and its visible mandate. Any other is not found.
+// loadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
+// supplier is not found.
 func (s *Service) ownSupplier(ctx context.Context, id string) (k bidding.Known, err error) {
 	d, err := s.ownDealings(ctx, id)
 	if err != nil {

@@ -21,7 +21,7 @@ import (
 // documentLink is a document that a supplier can download.
 type documentLink struct {
 	Title, URL string
-	// Own: it is addressed to the supplier. Otherwise it is public.
+	// Own is true for a document addressed to the supplier, and false for a public one.
 	Own bool
 }
 

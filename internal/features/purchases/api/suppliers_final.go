@@ -118,7 +118,7 @@ func (s *Service) submitFinalPrice(ctx context.Context, v supplierVisit) (suppli
 	return page, s.Bidding.SubmitFinal(ctx, f, *v.who, fen)
 }
 
-// leaveTalks records that a supplier names no final price.
+// leaveNegotiation stores, sealed, a supplier's statement that it leaves the negotiation instead of naming a final price.
 func (s *Service) leaveTalks(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
@@ -149,7 +149,8 @@ type FinalPriceEntry struct {
 	AfterReset bool `json:"after_reset,omitempty" doc:"officials reset the supplier's password between its offer and this"`
 }
 
-// buyerFinals returns the rounds of final prices that followed a round of offers.
+// buyerFinals returns the rounds of final prices that followed a round of offers, as the buyer sees them: only closed rounds
+// have prices.
 func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r bidding.Round) (list []FinalPriceRound, err error) {
 	finals, err := s.finalRounds(ctx, r.Case, t, r.No)
 	for _, f := range finals {
@@ -165,6 +166,7 @@ func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r biddin
 	return list, err
 }
 
+// finalEntries returns what each qualified bidder did in a closed round of final prices.
 func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPriceEntry, error) {
 	entries, firms := make([]FinalPriceEntry, len(f.Call.Bidders)), make([]identity.Firm, len(f.Call.Bidders))
 	for i, b := range f.Call.Bidders {

@@ -101,6 +101,7 @@ type MandateVerdict struct {
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed: the supplier reads it"`
 }
 
+// reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has replaced that mandate.
 func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
 	k, err := s.ownSupplier(ctx, in.ID)
 	if err != nil {

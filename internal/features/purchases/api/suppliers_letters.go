@@ -23,7 +23,7 @@ type ownLetter struct {
 	Points string
 	At     string
 	State  string
-	Path   string // of its purchase
+	Path   string // the path of the purchase's page
 	Files  []record.Attachment
 	// Answer is what the buyer wrote for the sender, at the time Answered.
 	Answer, Answered string
@@ -90,7 +90,8 @@ func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLe
 	return s.addAnswer(ctx, desk, v)
 }
 
-// sendLetter stores a supplier's letter to the buyer. It becomes a case, and so a task, at once.
+// sendLetter validates and stores a supplier's letter, notifies the buyer, and starts the letter's own case unless it is
+// about a call for projects.
 func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
@@ -178,6 +179,7 @@ func (s *Service) loadReadableLetters(ctx context.Context, number string) (all [
 	return all, c, may, err
 }
 
+// listCaseLetters returns the suppliers' letters about a purchase, or none if the user may not read them.
 func (s *Service) caseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	list := []SupplierLetter{}

@@ -74,6 +74,7 @@ func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.A
 	return s.Reader.Attachments(ctx, ids)
 }
 
+// letterAttachments returns the attachments of a letter, or none if it has not been filed as a case.
 func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
 	filed, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {

@@ -22,7 +22,8 @@ type letterFiling struct {
 	who    procedure.Filer
 }
 
-// letterApplication builds the application of a letter about a case. It is nil where letters are answered in that case itself.
+// letterApplication builds the application with which a letter is filed as a case of its own. It returns nil if letters are
+// answered in the case about.
 func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
 	registration := s.Hooks[about.Kind].Registration
 	if registration == nil {
@@ -41,7 +42,8 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	return &letterFiling{kind, form, intake, who}, err
 }
 
-// fileLetter stores the filing of a letter once. Nothing is checked: a late letter needs an answer too.
+// fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier. It
+// validates nothing: a late letter needs an answer too.
 func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFiling, files []enclosure) (record.Command, error) {
 	stored, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) == nil {

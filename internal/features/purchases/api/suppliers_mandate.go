@@ -17,7 +17,7 @@ type mandateView struct {
 	Trust bidding.Trust
 	File  string
 	At    string
-	Why   string // of a refusal
+	Why   string // why the mandate was rejected
 }
 
 func viewMandate(m bidding.Mandate) *mandateView {
@@ -28,6 +28,7 @@ func viewMandate(m bidding.Mandate) *mandateView {
 	return v
 }
 
+// mandatePage returns the page with a supplier's mandate and password resets, and all its mandates.
 func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
 	all, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	form := v.form
@@ -50,8 +51,8 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 	return page, err
 }
 
-// uploadMandate stores a letter of authorisation with the organisation's stamp. Nothing records from which purchase the supplier
-// comes.
+// uploadMandate stores a letter of authorisation with the organisation's stamp, and notifies the streets that may review it.
+// Nothing records from which purchase the supplier comes.
 func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {

@@ -66,6 +66,7 @@ func (s *Service) TellSuppliers(ctx context.Context) error {
 	return errors.Join(failed...)
 }
 
+// notifyOfEvent queues a message for each supplier whom an event of a tender concerns.
 func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
 	_, _, to, err := s.composeMessage(ctx, t, e)
 	if err != nil || len(to) == 0 {
@@ -107,7 +108,7 @@ func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref me
 	}})
 }
 
-// sendMessage implements module.Module.SendExternal.
+// sendMessage composes and sends a queued mail or SMS to a supplier, about an event or a password reset.
 func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
 	// A server has chosen the channel. A worker that lacks its settings retries, so that the health page shows the message.
 	if !s.canSendOver(p.External.Channel) {
@@ -196,7 +197,7 @@ func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.
 	return "", "", nil, nil
 }
 
-// awaitedFinals returns the end of the running round of final prices, and who is invited to it.
+// awaitedFinals returns the deadline of the running round of final prices, and the suppliers invited to it.
 func (s *Service) awaitedFinals(ctx context.Context, t tenderView) (until time.Time, invited []bidding.Supplier, err error) {
 	finals, err := s.finalRounds(ctx, t.Number, t.Tender, len(t.Rounds))
 	if len(finals) == 0 || finals[len(finals)-1].Closed {
@@ -234,7 +235,8 @@ func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding
 	return all, err
 }
 
-// senderOf returns the supplier whose letter about a purchase became a case; none if the case did not come online.
+// senderOf returns the supplier whose letter about a purchase became the case registered, or none if that case did not come
+// from a letter.
 func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// ownOutcomes returns how a supplier has fared, by round. It needs an offer in that round, or a confirmed mandate if its offer came on
-// paper: anybody can register a name.
+// ownOutcomes returns a supplier's result in each round of a tender. A round is included only if the supplier bid online in
+// it, or has a confirmed mandate: anybody can register a name.
 func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
 	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {

@@ -67,7 +67,8 @@ func (s *Service) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
-// requestResetCode gives every visitor the same response at once. The account and its address are looked up in the background.
+// requestResetCode sends a password reset code to the supplier with the typed credit code. It looks the account up in the
+// background, so that every visitor gets the same response at once.
 func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
@@ -161,8 +162,8 @@ func mobileNumber(phone string) string {
 	return digits
 }
 
-// matchReset returns the reset whose code was typed: a confirmed request, or a new one for a sent code. Two hashes are
-// compared whatever the account has, so that the time taken does not tell.
+// matchReset returns the password reset whose code was typed: a confirmed request, or a new reset for a code sent by mail or
+// SMS. It always compares two hashes for a wrong code, so that the time taken reveals nothing about the account.
 func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
 	now := s.Clock.Engine()
 	sent, given := bidding.Recovery{ID: rand.Text(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}

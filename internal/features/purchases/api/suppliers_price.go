@@ -17,7 +17,7 @@ func viewSum(fen int64) priceView {
 	return priceView{Yuan: rules.Yuan(fen), Words: rules.CapitalYuan(fen)}
 }
 
-// viewPrice is viewSum with the tender's limit.
+// viewPrice formats a price, and names the tender's ceiling or budget if the price exceeds it.
 func (t tenderView) viewPrice(fen int64) priceView {
 	v := viewSum(fen)
 	switch {

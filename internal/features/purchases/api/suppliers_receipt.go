@@ -64,8 +64,8 @@ func sizeText(bytes int64) string {
 	return fmt.Sprintf("%.1f MB", float64(bytes)/(1<<20))
 }
 
-// viewReceipt shows a receipt. What is still sealed is concealed if officials have reset the password since it came, because they may hold
-// the account. reset is the result of lastOfficialReset.
+// viewReceipt formats a receipt. It hides the content of a still sealed offer if officials have reset the password since the
+// offer arrived, because they may hold the account. reset is the result of lastOfficialReset.
 func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time) *receiptView {
 	v := &receiptView{At: preciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
 	v.Concealed = !opened && !reset.Before(r.At)

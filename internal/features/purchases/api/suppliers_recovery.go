@@ -68,7 +68,8 @@ func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
 }
 
-// giveResetCode requests a reset for a supplier with whom the session deals, in the name of a street that does.
+// requestResetByID requests a password reset for a supplier with whom the user has dealings, in the name of a street that
+// has them.
 func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
 	k, err := s.ownSupplier(ctx, in.ID)
 	if err != nil {
@@ -91,7 +92,8 @@ func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Rep
 	return s.requestReset(ctx, by, k.Code)
 }
 
-// requestResetByCode gives the same answer whether or not the credit code has an account.
+// requestResetByCode requests a password reset for a credit code. The response does not reveal whether the code has an
+// account.
 func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[SupplierResetRequest]) (*rest.Reply[ResetCode], error) {
 	code, err := bidding.ReadCode(in.Body.Code)
 	if err != nil {
@@ -100,6 +102,8 @@ func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[Supplier
 	return s.requestReset(ctx, access.From(ctx).Actor(), code)
 }
 
+// requestReset stores a request to reset a supplier's password, and notifies the supplier and the deciders. It returns the
+// reset code, which works only after a second person has confirmed.
 func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code string) (*rest.Reply[ResetCode], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -171,6 +175,8 @@ func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *pro
 	return nil
 }
 
+// viewReset returns a reset request as the user sees it. The supplier's name and contact are shown only as far as the user
+// may know them.
 func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
 	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
 	if v.State != bidding.Requested {
@@ -263,7 +269,8 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	return rest.ReplyOf(s.viewReset(ctx, r))
 }
 
-// checkResetConfirmation makes the checks that only a confirmation needs.
+// checkResetConfirmation refuses to confirm a reset unless the user has just proved identity and is independent of the
+// requester. If the street has no dealings with the supplier, requireNewcomer must pass too.
 func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
 	if !known {
 		if err := s.requireNewcomer(ctx, units, r, who); err != nil {
@@ -276,8 +283,8 @@ func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]r
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit}, record.Act{User: r.By.User, At: r.At})
 }
 
-// requireNewcomer limits a reset for a supplier with whom the requesting street does not deal. No other street may deal with it, and
-// if it has submitted offers, one of them must be in the street's district.
+// requireNewcomer refuses a reset by a street without dealings if the supplier has no account, has dealings with another
+// street, or has submitted offers only in other districts.
 func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")

@@ -23,14 +23,14 @@ type offerAct struct {
 	round  int
 	at     time.Time
 	what   string
-	print  string // of the offer that was submitted or withdrawn
+	print  string // the fingerprint of the offer
 }
 
 func (a offerAct) String() string {
 	return preciseTime(a.at) + " " + a.what + "，核对码 " + a.print[:8]
 }
 
-// offerActs returns what a supplier did in some purchases, oldest first.
+// offerActs returns a supplier's submissions and withdrawals of offers in some tenders, oldest first.
 func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier string) (acts []offerAct, err error) {
 	var rounds []bidding.Round
 	var of []tenderView
@@ -134,8 +134,9 @@ type OpenedReset struct {
 	Since    []string  `json:"since" doc:"what the account submitted, replaced or withdrew in this round afterwards"`
 }
 
-// roundResets returns the resets that bear on an opened round: all those of its participants, and those that the buyer
-// requested during the round, which may have kept a supplier out. prints are the offers submitted or withdrawn after one.
+// roundResets returns the password resets that bear on an opened round: all those of its participants, and those that the
+// buyer requested during the round, which may have kept a supplier out. prints are the fingerprints of the offers submitted
+// or withdrawn after a reset.
 func (s *Service) roundResets(ctx context.Context, unit string, t purchasing.Tender, round bidding.Round) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {

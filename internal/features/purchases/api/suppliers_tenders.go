@@ -24,7 +24,7 @@ type tenderView struct {
 	purchasing.Tender
 	Number  string
 	Buyer   string
-	unit    string // its code
+	unit    string // the buyer's unit code
 	Path    string
 	Until   string // 2026年10月19日（周一） 24:00
 	Taking  bool   // offers can be handed in now
@@ -33,11 +33,11 @@ type tenderView struct {
 	Papers  []record.Attachment
 	Receipt *receiptView
 	Project string // the number of the purchase whose lot it is
-	Lots    int    // that a list shows under this entry
+	Lots    int    // how many lots a list groups under this entry
 	// FinalDue is the closing time of a final price that the supplier has yet to submit.
 	FinalDue string
 	kind     procedure.Kind
-	changed  time.Time // its last event
+	changed  time.Time // the time of the case's last event
 	last     purchasing.TenderRound
 }
 
@@ -137,7 +137,8 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 	return v
 }
 
-// loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open is that of record.CaseFilter.
+// loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open selects open or closed
+// cases; nil selects both.
 func (s *Service) loadCasesOfKinds(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
 	for kind := range s.Hooks {
@@ -262,6 +263,7 @@ func (s *Service) withCommunityNames(ctx context.Context, c purchasing.Call) (*p
 	return &c, err
 }
 
+// tenderPage returns the suppliers' page of one purchase, with its documents and the confirmation of what was just done.
 func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {

@@ -16,13 +16,13 @@ type Final struct {
 	Call  purchasing.FinalRound
 	// Invited are the offers of the qualified bidders who bid online and have not left in an earlier round.
 	Invited []Offer
-	// Closed: its time is over, or every bidder has submitted. Until then Prices is empty.
+	// Closed is true once the deadline has passed or every bidder has submitted. Until then Prices is empty.
 	Closed bool
 	// Prices are in order of arrival. A price of 0 says that the bidder has left.
 	Prices []Offer
 }
 
-// Invitation returns the first offer of a supplier who may submit in the round.
+// Invitation returns a supplier's original offer, and whether the supplier may submit a price in this round.
 func (f Final) Invitation(supplier string) (Offer, bool) {
 	if i := slices.IndexFunc(f.Invited, func(o Offer) bool { return o.Supplier.ID == supplier }); i >= 0 {
 		return f.Invited[i], true
@@ -30,7 +30,8 @@ func (f Final) Invitation(supplier string) (Offer, bool) {
 	return Offer{}, false
 }
 
-// Finals returns the rounds of final prices that followed the opened round r.
+// Finals returns the rounds of final prices that followed the opened round r. It decrypts the prices of those that have
+// closed.
 func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound) ([]Final, error) {
 	if len(calls) == 0 {
 		return nil, nil
@@ -107,6 +108,8 @@ func (s Safe) Leave(ctx context.Context, f Final, who Supplier) error {
 	return s.putFinal(ctx, f, Offer{Supplier: who})
 }
 
+// putFinal seals and stores an invited supplier's final price, where 0 means that it leaves. It accepts a repeat of the same
+// price, and refuses a different or late one.
 func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if _, invited := f.Invitation(o.Supplier.ID); !invited {
 		return procedure.Errorf(procedure.Forbidden, CodeNone, "只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")

@@ -11,11 +11,11 @@ import (
 
 // Former records that an offer was replaced or withdrawn, without its content.
 type Former struct {
-	Bidder      string // stands for the supplier within the round
+	Bidder      string // the supplier's pseudonym within the round
 	At          time.Time
-	Fingerprint string // that of its receipt
+	Fingerprint string // the fingerprint on the offer's receipt
 	Ended       time.Time
-	Replaced    bool      // by another one; otherwise it was taken back
+	Replaced    bool      // true if another offer replaced it, false if it was withdrawn
 	Clears      time.Time // when its files are deleted
 	Files       []byte    // the encrypted blob keys of its files; nil once they are deleted, or if there were none
 }

@@ -16,11 +16,11 @@ import (
 // Letter is what a supplier writes to the buyer about a purchase (来函).
 type Letter struct {
 	ID       string
-	Case     string // of the purchase
+	Case     string // the purchase's number
 	Supplier Supplier
 	About    purchasing.LetterAbout
 	Points   string
-	At       time.Time // it came, by the clock of the database
+	At       time.Time // the time of arrival, by the database's clock
 }
 
 // Key is the id of the command that files the letter as a case. No request can use it, so the letter is filed once.
@@ -51,7 +51,7 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 	return l, nil
 }
 
-// Again returns the letter as a new one with the same content.
+// WithNextID returns the letter with another id, derived from its own, so that the same content counts as a new letter.
 func (l Letter) Again() Letter {
 	sum := sha256.Sum256([]byte(l.ID))
 	l.ID = hex.EncodeToString(sum[:16])

@@ -15,7 +15,7 @@ type Mandate struct {
 	Name     string    `json:"name"`     // of the file
 	Type     string    `json:"type"`
 	Size     int64     `json:"size"`
-	SHA256   string    `json:"sha256"` // under which the file is kept
+	SHA256   string    `json:"sha256"` // the file's key in the blob store
 	At       time.Time `json:"at"`
 	Verdicts []Verdict `json:"verdicts,omitempty"` // the last one counts
 }

@@ -24,14 +24,14 @@ type Round struct {
 type Offer struct {
 	Supplier Supplier `json:"supplier"`
 	Price    int64    `json:"price"`
-	Project  string   `json:"project,omitempty"` // its name, where organisations propose their own
-	Lines    []Line   `json:"lines,omitempty"`   // of its budget
+	Project  string   `json:"project,omitempty"` // the proposed project's name, in a call for projects
+	Lines    []Line   `json:"lines,omitempty"`   // the proposed project's budget
 	// Members are the firms of a consortium, the supplier first; none: it bids alone.
 	Members []purchasing.ConsortiumMember `json:"members,omitempty"`
 
 	Statement string    `json:"statement"`
 	Files     []File    `json:"files"`
-	At        time.Time `json:"at"` // it came, by the clock of the database
+	At        time.Time `json:"at"` // the time of arrival, by the database's clock
 	// Fingerprint is the same as on the receipt.
 	Fingerprint string `json:"-"`
 }
@@ -41,10 +41,10 @@ type File struct {
 	Name string `json:"name"`
 	Type string `json:"type"`
 	Size int    `json:"size"`
-	Key  string `json:"key"` // under which the sealed content is kept
+	Key  string `json:"key"` // the blob key of the encrypted content
 	// SHA256 is the digest of the plain content, by which a repeated file is recognised. Older offers lack it.
 	SHA256 string `json:"sha256,omitempty"`
-	// Agreement: it is the agreement of a consortium (联合协议).
+	// Agreement marks the agreement of a consortium (联合协议).
 	Agreement bool `json:"agreement,omitempty"`
 }
 

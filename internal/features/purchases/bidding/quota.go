@@ -56,8 +56,8 @@ func (all Mandates) Last() Mandate {
 	return all[len(all)-1]
 }
 
-// Admit reports whether m differs from the mandate in force, and returns an error if it exceeds the quota. A rejected
-// mandate can always be replaced, but not by itself.
+// Admit reports whether m differs from the mandate in force. It returns an error if m exceeds the quota, or is the same file
+// as a rejected mandate. Replacing a rejected mandate is exempt from the quota.
 func (all Mandates) Admit(m Mandate) (differs bool, err error) {
 	last := all.Last()
 	same, rejected := last.ID != "" && last.SHA256 == m.SHA256, last.Trust() == Distrust

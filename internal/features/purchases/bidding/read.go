@@ -1,7 +1,7 @@
 package bidding
 
-// OffersOf decrypts the offers of a round that has been opened, for a check of the record. stored reads them by the round's name in the
-// store. Unlike Safe.Open it takes no lock and asks no clock.
+// OffersOf decrypts the offers of a round. stored reads them by the round's pseudonym. Unlike Safe.Open it neither locks the
+// round nor checks its deadline.
 func (k Key) OffersOf(r Round, stored func(round string) ([]Sealed, error)) ([]Offer, error) {
 	kept, err := stored(k.pseudonym(r, ""))
 	if err != nil {

@@ -38,7 +38,7 @@ const (
 	Expired   RecoveryState = "expired" // or superseded
 )
 
-// State returns the state at a time of the clock by which Until is set.
+// State returns the state of the reset at now, which is engine time like Until.
 func (r Recovery) State(now time.Time) RecoveryState {
 	switch {
 	case !r.Used.IsZero():

@@ -21,10 +21,10 @@ type Keys interface {
 	Of(ctx context.Context, number string) (Key, error)
 }
 
-// Of implements Keys with the same key for all purchases.
+// Of returns k itself, so that one key serves all purchases.
 func (k Key) Of(context.Context, string) (Key, error) { return k, nil }
 
-// NewKey derives the key from that of a case.
+// NewKey derives the key of offers from the key of a case.
 func NewKey(secret [32]byte) Key { return Key(seal.Key(secret).For("gongzhi offers 1")) }
 
 // derive returns a key for one purpose within one round.
@@ -35,8 +35,8 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 	return seal.Key(k).For(fmt.Sprintf("%s %q %d %q", purpose, r.Case, r.No, who))
 }
 
-// pseudonym returns the stored name of a round, or with who that of a supplier within it. Rows of two purchases cannot be joined by
-// it.
+// pseudonym returns the name under which a round is stored, or with who that of a supplier within the round. Pseudonyms of
+// two purchases cannot be linked.
 func (k Key) pseudonym(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])

@@ -40,7 +40,7 @@ type Known struct {
 
 // Reset is a password reset code that was sent to a supplier.
 type Reset struct {
-	Code  string // its hash
+	Code  string // the code's hash
 	Until time.Time
 }
 
@@ -63,7 +63,7 @@ type Handover struct {
 
 // Sealed is an encrypted offer as it is stored.
 type Sealed struct {
-	Bidder string // stands for the supplier within the round
+	Bidder string // the supplier's pseudonym within the round
 	At     time.Time
 	Body   []byte
 }

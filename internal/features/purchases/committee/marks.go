@@ -11,7 +11,8 @@ import (
 // Cell is the place of a mark: indexes into a link's bidders and criteria.
 type Cell struct{ Bidder, Criterion int }
 
-// ReadMarks reads what a member with a link has typed. A bidder without any mark gets no sheet. wrong says what is wrong with each cell.
+// ReadMarks parses the marks that a member has typed into one score sheet for each bidder. A bidder without any mark gets no
+// sheet. wrong holds the error of each invalid cell.
 func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, wrong map[Cell]string) {
 	wrong = map[Cell]string{}
 	for b, bidder := range m.Link.Bidders {

@@ -53,14 +53,14 @@ type Member struct {
 	Link     *Link              `json:"link,omitempty"`
 	Sheets   []purchasing.Sheet `json:"sheets,omitempty"`
 	Asked    string             `json:"asked,omitempty"`    // what the member is asked to look at again
-	Replaced string             `json:"replaced,omitempty"` // why
+	Replaced string             `json:"replaced,omitempty"` // why the member was replaced; empty if not
 	Reissued string             `json:"reissued,omitempty"` // why the member last got a new link after scoring
 	History  []Entry            `json:"history"`
 }
 
 // Link lets one member score. The first browser in which the member declares independence keeps it.
 type Link struct {
-	Digest   string                 `json:"digest"`            // of its secret
+	Digest   string                 `json:"digest"`            // digest of the link's secret
 	Browser  string                 `json:"browser,omitempty"` // digest of that browser's cookie
 	Until    time.Time              `json:"until"`             // engine time
 	Sitting  int                    `json:"sitting"`           // the round of the evaluation's stage: a repeated review needs new links
@@ -91,9 +91,9 @@ type Act struct {
 
 // Store stores members, encrypted.
 type Store interface {
-	// Members returns those of a meeting, the earliest first.
+	// Members returns the members of a meeting, the earliest first.
 	Members(ctx context.Context, m Meeting) ([]Member, error)
-	// Member returns the zero value if there is none.
+	// Member returns the member with an id, or the zero value if there is none.
 	Member(ctx context.Context, id string) (Member, error)
 	// ChangeMember applies change to the member of that name, or to a new one, under a lock. It stores nothing unless the history has grown,
 	// and refuses while a command of the case is pending.
@@ -112,7 +112,7 @@ func matchesDigest(stored, secret string) bool {
 	return subtle.ConstantTimeCompare([]byte(stored), []byte(digest(secret))) == 1
 }
 
-// Opens reports whether a secret is that of the member's link.
+// MatchesSecret reports whether a secret is that of the member's link.
 func (m *Member) Opens(secret string) bool {
 	return m.Link != nil && matchesDigest(m.Link.Digest, secret)
 }
@@ -129,6 +129,8 @@ func (m *Member) addHistory(a Act, what, text string) {
 	m.History = append(m.History, Entry{At: a.At, By: a.By, What: what, Text: text})
 }
 
+// requireReason returns why with its white space collapsed. If it is empty, too long or invalid, the error shows the prompt
+// ask.
 func requireReason(why, ask string) (string, error) {
 	why = strings.Join(strings.Fields(why), " ")
 	if why == "" || utf8.RuneCountInString(why) > maxReason || !utf8.ValidString(why) || strings.ContainsFunc(why, unicode.IsControl) {
@@ -164,7 +166,7 @@ func (m *Member) Revoke(a Act) {
 	}
 }
 
-// Ask asks the member to look at the marks again.
+// AskToReview records that the member is asked to review the marks. It refuses if the member has no link or no marks.
 func (m *Member) Ask(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
@@ -215,7 +217,7 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 	return nil
 }
 
-// Score replaces the member's sheets.
+// Score replaces the member's score sheets, clears a request to review them, and adds the changes to the history.
 func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 	if slices.Equal(m.Sheets, sheets) && m.Asked == "" {
 		return nil

@@ -34,7 +34,7 @@ type Stage struct {
 	Items      []ItemState   `json:"items"`
 	Accepted   int64         `json:"accepted"` // what is owed for accepted items, paid or not
 	Paid       int64         `json:"paid"`
-	PayBy      calendar.Date `json:"pay_by,omitzero"` // of what is not paid; zero: nothing is owed
+	PayBy      calendar.Date `json:"pay_by,omitzero"` // deadline of the unpaid amount; zero if nothing is owed
 	Served     int64         `json:"served"`
 	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance starts from them.
 	Asked     int64   `json:"asked,omitempty"`
@@ -45,8 +45,8 @@ type Stage struct {
 	// Refused marks a milestone that cannot be paid, because the reviewer has refused its contract or supplement.
 	Refused bool `json:"refused,omitempty"`
 
-	seq       int           // of the entry that added it
-	agreedDue calendar.Date // before any change
+	seq       int           // the entry that added the milestone
+	agreedDue calendar.Date // the due day before any change
 }
 
 // Heard is one community's feedback on a service.
@@ -176,6 +176,7 @@ func (b *Book) applyTerms(seq int, t Terms) {
 	}
 }
 
+// addStage appends a milestone and posts its price. An advance is owed at once, without an acceptance.
 func (b *Book) addStage(seq int, m Milestone, supplement string) {
 	s := Stage{Milestone: m, Supplement: supplement, seq: seq, agreedDue: m.Due}
 	for _, item := range m.Items {

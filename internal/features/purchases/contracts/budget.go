@@ -17,7 +17,7 @@ type Review struct {
 	Why      string `json:"why,omitempty" maxLength:"500" doc:"of a refusal"`
 }
 
-// findReview returns the entry that has decided on a pending one, or nil.
+// findReview returns the review of the entry seq, or nil.
 func (b *Book) findReview(seq int) *Entry {
 	if i := slices.IndexFunc(b.Entries, func(e Entry) bool { return e.Review != nil && e.Review.Seq == seq }); i >= 0 {
 		return &b.Entries[i]
@@ -30,6 +30,7 @@ func (b *Book) AwaitsReview(seq int) bool {
 	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.findReview(seq) == nil
 }
 
+// isRefused reports whether a reviewer has rejected the entry seq.
 func (b *Book) isRefused(seq int) bool {
 	r := b.findReview(seq)
 	return r != nil && !r.Review.Approved
@@ -46,6 +47,7 @@ func (b *Book) grantedFunds() []Fund {
 	return funds
 }
 
+// applyFund recomputes the budgets in force, and posts the added one.
 func (b *Book) applyFund(seq int, f Fund) {
 	b.Funds = b.grantedFunds()
 	b.post(seq, Granted, Funds, f.Fen)

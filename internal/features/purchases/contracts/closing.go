@@ -13,11 +13,11 @@ type closing struct {
 	seq    int
 	day    calendar.Date
 	total  int64
-	payBy  calendar.Date // of what is still paid or comes back
+	payBy  calendar.Date // deadline of the remaining payment or the repayment
 	before []Stage       // the milestones until then, for a reversal
 }
 
-// fixFinalSum sets what the provider gets in all, and stops the items that were not accepted.
+// fixFinalSum sets the total that the provider is paid, and stops the items that were not accepted.
 func (b *Book) fixFinalSum(seq int, day calendar.Date, total int64, payBy calendar.Date) {
 	b.closing = &closing{seq: seq, day: day, total: total, payBy: payBy, before: slices.Clone(b.Stages)}
 	for i := range b.Stages {
@@ -54,6 +54,7 @@ func (b *Book) surplusName() string {
 	return "预付款"
 }
 
+// checkReturn validates a repayment by the provider against the overpayment and the days of the payments.
 func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if b.closing == nil {
 		return conflictf(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
@@ -85,7 +86,8 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	return nil
 }
 
-// What is Entry.What with the book's word for the money that comes back.
+// EntryTitle returns a short Chinese name of an entry. Unlike Entry.What, it names a repayment as that of a surplus or of an
+// advance.
 func (b *Book) What(e Entry) string {
 	if e.Return != nil {
 		return "退回" + b.surplusName()

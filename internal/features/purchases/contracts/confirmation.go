@@ -40,6 +40,7 @@ func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract)
 	return fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，比办件 %s 里写的多。", rules.Yuan(t.Price), rules.Yuan(fen), t.Case)
 }
 
+// checkConfirmed refuses a payment while the contract awaits its review or was rejected in it.
 func (b *Book) checkConfirmed() error {
 	switch {
 	case b.AwaitsReview(Registration) && b.Case != "":
@@ -57,6 +58,7 @@ func (b *Book) IsAgreement(seq int) bool {
 	return seq == Registration || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil
 }
 
+// checkSupplementConfirmed refuses a payment for a milestone whose supplement awaits its review or was rejected in it.
 func (b *Book) checkSupplementConfirmed(s Stage) error {
 	switch {
 	case s.Supplement == "":

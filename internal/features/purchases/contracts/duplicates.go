@@ -44,7 +44,8 @@ func (b *Book) refuseDuplicate(old Payment) error {
 		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
 
-// Numbered reports whether an entry brings a number that must be unique among the contracts of its buyer.
+// HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the contracts of
+// its buyer.
 func (e Entry) Numbered() bool { return e.Agreed != nil || e.asPayment() != nil }
 
 // CheckUnique compares an entry with this book, which is another one of the same buyer. It refuses the same contract number, and the

@@ -12,7 +12,7 @@ import (
 // Entry is one entry of a contract's book. Exactly one of the pointers is set.
 type Entry struct {
 	Seq int             `json:"seq"` // from 1
-	Key string          `json:"key"` // of the request: the same again changes nothing
+	Key string          `json:"key"` // the request's idempotency key
 	By  procedure.Actor `json:"by"`
 	At  time.Time       `json:"at"`
 

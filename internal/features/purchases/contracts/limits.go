@@ -15,8 +15,8 @@ type Limits struct {
 	rules.PurchaseRule
 	PayWithin, PayMost int   // days from acceptance: when the contract says nothing, and at most
 	BondReturn         int   // working days from the signature to give the bid bond back
-	LateInterest       int64 // a day, in ten thousandths, when the contract says nothing
-	Remind             int   // days before something is due
+	LateInterest       int64 // default interest per day, in ten thousandths
+	Remind             int   // how many days before a deadline the buyer is reminded
 	GrantMonths        int   // the longest term of a grant
 	Thresholds         rules.Limits
 	// Local are the provincial and district rules among these limits.

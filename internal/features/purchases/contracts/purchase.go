@@ -38,7 +38,8 @@ func firstYear(c purchasing.SignedContract) int {
 	return max(year, c.Signed.Year)
 }
 
-// Booked returns the state of a milestone, by its place, as the contract's case reads it. It is zero if there is no such milestone.
+// BookedMilestone returns the milestone at a position, from 1, as the contract's case reads it. It is zero if there is no
+// such milestone.
 func (b *Book) Booked(place int) purchasing.BookedMilestone {
 	if place < 1 || place > len(b.Stages) {
 		return purchasing.BookedMilestone{}
@@ -125,8 +126,8 @@ func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 	return b.Booked(b.Subject(e).milestoneNumber())
 }
 
-// Corrects reports whether an entry changes what the case has taken over of its milestone. It refuses to reverse a termination or a
-// settlement on which the case has acted.
+// Corrects reports whether an entry changes an acceptance, payment or repayment that the case has already recorded, as taken
+// says. It refuses to reverse a termination or a settlement on which the case has acted.
 func (b *Book) Corrects(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.Closing:

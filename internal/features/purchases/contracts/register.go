@@ -67,7 +67,8 @@ func isWithinTerm(term, agreed rules.Term) bool {
 	return delay >= 0 && from.Before(agreedFrom.AddMonths(12)) && agreedUntil.DaysUntil(until) <= delay+min(delay, leapDay)
 }
 
-// CaseDoubts warns of what a contract may lawfully state otherwise than its case.
+// CaseDoubts returns a warning for each permitted difference between the terms and their case, such as the number or the
+// payment period.
 func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings) {
 	if c.Number != "" && !identity.SameReference(t.Number, c.Number) {
 		found.Doubt(CodePurchase, "number", "办件里的合同编号是 %s，台账登记的是 %s", c.Number, t.Number)
@@ -167,7 +168,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 	return found
 }
 
-// checkGrant bounds the term of a grant without a call.
+// checkGrant refuses a grant without a case that runs longer than the rules allow from its first day, from.
 func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
@@ -176,6 +177,8 @@ func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	return nil
 }
 
+// chooseChannel returns the procurement methods that the contract's budget allows, together with the buyer's earlier
+// purchases.
 func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
 	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
 		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
@@ -208,8 +211,9 @@ func (t Terms) describeDistinction() string {
 	return "与相近品目的区别：" + procedure.FullStop(t.Distinct)
 }
 
-// Purchases adds to the purchases that a unit has made in cases those that only its books know, for the rule against splitting (化整为零).
-// A contract that ended early counts with its final sum. The contract with the id except is left out.
+// Purchases returns cases, a unit's purchases from its cases, together with those that only its contract books have, for the
+// rule against splitting (化整为零). A contract that ended early counts with its final sum. The contract with the id except is
+// left out.
 func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool {
 		return s.Unit == unit && s.ID != except && !s.Void && !s.Annulled && (s.Case == "" || s.Terminated)

@@ -138,7 +138,7 @@ type ocdsContract struct {
 	Documents   []ocdsDocument `json:"documents,omitempty"`
 	Related     []ocdsRelated  `json:"relatedProcesses,omitempty"`
 
-	number string // in the register; empty: it is known from its notice only
+	number string // the registered contract number; empty if only a notice names the contract
 }
 
 type ocdsPeriod struct {
@@ -178,7 +178,7 @@ type ocdsValue struct {
 // decimal is an amount of fen that is written as yuan, exactly.
 type decimal int64
 
-// MarshalJSON writes 912000.00.
+// MarshalJSON writes the amount in yuan with two decimals: 912000.00.
 func (d decimal) MarshalJSON() ([]byte, error) {
 	if d < 0 {
 		return fmt.Appendf(nil, "-%d.%02d", -d/100, -d%100), nil

@@ -19,10 +19,10 @@ const lotsExtension = "https://raw.githubusercontent.com/open-contracting-extens
 
 // Publication is who publishes open data, and under which address and prefix.
 type Publication struct {
-	Prefix string // of the identifiers, as the Open Contracting Partnership has given it: ocds-213czf
+	Prefix string // the ocid prefix that the Open Contracting Partnership has assigned: ocds-213czf
 	URI    string
 	Unit   string                     // code of the buyer
-	Buyer  string                     // its name, where no notice gives one
+	Buyer  string                     // the buyer's name, used where no notice has one
 	Page   func(number string) string // returns the address of the public page of a case
 	Renews string                     // the process whose contract is renewed
 }
@@ -31,7 +31,7 @@ type Publication struct {
 type Source struct {
 	Notices  []purchasing.Notice
 	Books    []StoredBook
-	Renewals []purchasing.Notice // of the contracts that renew its own
+	Renewals []purchasing.Notice // the first notice of each case that renews this case's contract
 }
 
 // StoredBook is a book with its id.
@@ -51,8 +51,8 @@ type change struct {
 // releaseTime returns a time in China's zone, cut to the second. Merge tools order releases by the text of their dates.
 func releaseTime(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(time.Second) }
 
-// Releases returns the public history of a purchase or a call, which comes first among the sources, with its lots or projects.
-// It has no releases while nothing is public.
+// Releases returns all public OCDS releases of a purchase or a call, with its lots or projects. sources[0] is the purchase
+// or call itself. The package has no releases while nothing is public.
 func Releases(pub Publication, sources []Source) (Release, error) {
 	processes, err := replaySources(pub, sources, "")
 	var all []ocdsRelease
@@ -65,8 +65,8 @@ func Releases(pub Publication, sources []Source) (Release, error) {
 // nameScheme identifies a supplier whose credit code is not known.
 const nameScheme = "CN-GONGZHI-NAME"
 
-// LatestRelease returns the present state of the process of one contract, which comes first in it, even if it is not public yet.
-// A contract without notices is a process of its own.
+// LatestRelease returns the newest OCDS release of the contracting process that contains b, whether or not b is public yet.
+// The release lists b's contract and award first. A contract without notices is a process of its own.
 func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, error) {
 	processes, err := replaySources(pub, sources, b.ID)
 	at := slices.IndexFunc(processes, func(p *process) bool {
@@ -86,7 +86,7 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 		j := slices.IndexFunc(r.Awards, func(a ocdsAward) bool { return a.ID == r.Contracts[i].AwardID })
 		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] = r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
 	}
-	for i, party := range r.Parties { // released clients read the identifier of every party
+	for i, party := range r.Parties { // existing API clients read the identifier of every party
 		if party.Identifier == (ocdsIdentifier{}) {
 			r.Parties[i].Identifier = ocdsIdentifier{nameScheme, party.ID, party.Name}
 		}
@@ -107,7 +107,8 @@ func (pub Publication) newPackage(releases []ocdsRelease) Release {
 	return r
 }
 
-// replaySources runs the notices and the public entries of some cases in the order of their times. The book with the id preview needs no notice.
+// buildProcesses builds the OCDS processes of some cases from their notices and public contract entries, in time order. The
+// book with the id preview is included even if no notice has published it.
 func replaySources(pub Publication, sources []Source, preview string) ([]*process, error) {
 	var changes []change
 	for _, s := range sources {
@@ -136,8 +137,8 @@ func replaySources(pub Publication, sources []Source, preview string) ([]*proces
 	return applyChanges(pub, changes)
 }
 
-// contractWithNumber returns the contract of a notice with the number under which it was registered by then, if it was. A previewed book always
-// gives its number: released clients read it from the id.
+// contractWithNumber returns a copy of n.Contract, with Number set if the contract was registered by n.At or is the book
+// with the id preview. Existing API clients read a previewed contract's number from its OCDS id.
 func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchasing.PublicContract {
 	c := *n.Contract
 	for _, b := range s.Books {
@@ -156,8 +157,9 @@ func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchas
 	return &c
 }
 
-// noticeOf returns the notice that has made a contract public. That is the one on the award which stood when the book was begun, or the only
-// one where another case has made the award. For a preview the award itself stands in.
+// noticeOf returns the notice that published a contract: the contract notice of the award that was in force when b was
+// registered, or the first one if another case made the award. With preview, a stand-in for that award is found even without
+// such a notice.
 func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, found bool) {
 	for _, n := range s.Notices {
 		if len(n.Awards) > 0 && (awarded.Award == "" || !n.At.After(b.Entries[0].At)) {
@@ -172,7 +174,8 @@ func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, foun
 	return awarded, preview && awarded.Award != ""
 }
 
-// changes returns a change for each entry after a notice. Those before it make one change, at the time of the notice.
+// changes returns the changes that a book's entries make to its OCDS process. The entries up to the contract's notice n make
+// one change, at the time of the notice.
 func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 	for i, e := range b.Entries {
 		tag, at := b.releaseTag(e), e.At
@@ -252,6 +255,7 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 	return all, nil
 }
 
+// newProcess starts the OCDS process of a change, linked to the failed process that it retries or the one that it renews.
 func (pub Publication) newProcess(c change) *process {
 	p := &process{id: c.process, page: pub.Page, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
 	if other := cmp.Or(c.retries, pub.Renews); other != "" {
@@ -261,6 +265,7 @@ func (pub Publication) newProcess(c change) *process {
 	return p
 }
 
+// relation returns an OCDS link to another process.
 func (pub Publication) relation(process, relationship string) ocdsRelated {
 	return ocdsRelated{process, []string{relationship}, "ocid", pub.Prefix + "-" + process}
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// MarshalJSON writes the release, and sets to null what an earlier one has said and this one does not. The standard's merge routine would
-// keep it otherwise.
+// MarshalJSON writes the release, with null for each field that an earlier release had and this one lacks. The standard's
+// merge routine would keep such a field otherwise.
 func (r ocdsRelease) MarshalJSON() ([]byte, error) {
 	now, err := r.jsonTree()
 	if err != nil {
@@ -17,6 +17,7 @@ func (r ocdsRelease) MarshalJSON() ([]byte, error) {
 	return json.Marshal(overlay(r.earlier, now, nullOut))
 }
 
+// jsonTree returns the release as generic JSON values, without the nulls that MarshalJSON adds.
 func (r ocdsRelease) jsonTree() (tree any, err error) {
 	type plain ocdsRelease
 	raw, err := json.Marshal(plain(r))

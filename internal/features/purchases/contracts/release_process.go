@@ -40,12 +40,12 @@ type award struct {
 	at        time.Time
 	lot       int
 	cancelled bool
-	book      *Book // of its contract; nil: none is registered, or it is not public
+	book      *Book // the contract's book; nil if none is registered or public
 	bookID    string
 	suppliers []ocdsRef // one for each firm
 	notices   []ocdsDocument
 
-	contract        *purchasing.PublicContract // nil: it has no notice
+	contract        *purchasing.PublicContract // nil if the contract has no notice
 	contractID      string
 	contractNotices []ocdsDocument
 	renewals        []ocdsRelated
@@ -160,6 +160,8 @@ var tenderDocuments = map[purchasing.Step]string{purchasing.Invited: "tenderNoti
 
 var awardCriteria = map[purchasing.AwardBasis]string{purchasing.LowestPrice: "priceOnly", purchasing.HighestScore: "ratedCriteria"}
 
+// applyInvitation updates the tender from a notice that invites offers, amends the invitation or announces a renewal, and
+// returns the tag of its release.
 func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t := &p.tender
 	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
@@ -230,7 +232,7 @@ func (p *process) setFinalStatus(lot int, status string) {
 	t.Status = status
 }
 
-// state returns everything that is known of the process now.
+// state returns the current state of the process as an OCDS release without id, date and tags.
 func (p *process) state() ocdsRelease {
 	r := ocdsRelease{InitiationType: "tender", Language: "zh", Buyer: p.buyer, Planning: p.planning, Tender: p.tender, Related: p.related,
 		Parties: []ocdsParty{{p.buyer, ocdsIdentifier{unitScheme, p.buyer.ID, p.buyer.Name}, []string{"buyer"}}}}
@@ -259,7 +261,7 @@ func (p *process) state() ocdsRelease {
 		}
 		r.Contracts = append(r.Contracts, c)
 	}
-	// These come last: released clients find the supplier in the second place.
+	// These come last: existing API clients find the supplier in the second place.
 	r.Tender.Tenderers, r.Tender.TendererCount = p.tenderers, len(p.tenderers)
 	for _, ref := range p.tenderers {
 		code := ref.ID
@@ -275,6 +277,7 @@ func (p *process) state() ocdsRelease {
 	return r
 }
 
+// addPartyRole gives a party a role, adding the party if it is new. code is its credit code, if known.
 func (r *ocdsRelease) addPartyRole(ref ocdsRef, code, role string) {
 	i := slices.IndexFunc(r.Parties, func(o ocdsParty) bool { return o.ID == ref.ID })
 	if i < 0 {

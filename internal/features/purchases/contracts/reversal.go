@@ -43,6 +43,7 @@ func (b *Book) isInFinalSum(e Entry) bool {
 	return b.closing != nil && e.Seq < b.closing.seq && e.Work == nil && e.Refund == nil && (e.Fund == nil || !b.AwaitsReview(e.Seq))
 }
 
+// checkUndo refuses a reversal without a reason, or of an entry on which the final sum, a later entry or a payment depends.
 func (b *Book) checkUndo(u Undo) error {
 	if !b.Undoable(u.Seq) {
 		return invalidf(CodeEntry, "第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)

@@ -138,6 +138,8 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	return heads
 }
 
+// readItemPrice returns a row's amount in fen and normalizes its cell. It rejects the row if the amount is missing or
+// invalid.
 func readItemPrice(row *table.Row) int64 {
 	if row.Require(colFen) == "" {
 		return 0

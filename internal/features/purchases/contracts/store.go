@@ -32,7 +32,7 @@ type Summary struct {
 	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
 }
 
-// Of reports whether this is the contract in force of a case.
+// IsInForceFor reports whether this is the contract in force of the case with that number.
 func (s Summary) Of(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
 
 // Summary returns the contract's row for lists.

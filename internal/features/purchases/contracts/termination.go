@@ -73,8 +73,9 @@ func (b *Book) acceptedAndAdvanced() (accepted, advances int64) {
 	return accepted, advances
 }
 
-// Earned is the least share of the advance that is the price of accepted work: what was set off against the parts that were served to their
-// end. A part that was accepted last, at a reduced price, may have been cut short.
+// EarnedAdvance returns the least part of the advance that pays for accepted work: the sum set off against the milestones
+// that were served to their end. The last accepted milestone does not count if its price was reduced, because it may have
+// been cut short.
 func (b *Book) Earned() (fen int64) {
 	for _, s := range b.Stages {
 		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.Accepted > 0 && o.Due.After(s.Due) })
@@ -90,8 +91,8 @@ func (b *Book) Terminable() bool {
 	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.CutShort() > 0)
 }
 
-// CutShort returns the place of the milestone that is due last, if some of it was accepted at a reduced price: the provider may have left
-// during it. Otherwise it returns 0.
+// LastReducedMilestone returns the position of the milestone that is due last, if some of it was accepted at a reduced
+// price: the provider may have left during it. Otherwise it returns 0.
 func (b *Book) CutShort() (place int) {
 	var last calendar.Date
 	for i, s := range b.Stages {

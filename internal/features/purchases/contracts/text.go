@@ -122,7 +122,7 @@ type Due struct {
 	Day  string `json:"day"`
 	What string `json:"what"`
 	Late bool   `json:"late"`
-	Note string `json:"note,omitempty"` // what it costs that it is late
+	Note string `json:"note,omitempty"` // the interest that a late payment incurs
 }
 
 // Dues returns the contract's open obligations.

@@ -117,6 +117,7 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, a contracts.Acceptance)
 	}
 }
 
+// leaveBlank lists a milestone's open items with empty boxes for their verdicts.
 func (d *Acceptance) leaveBlank(stage contracts.Stage) {
 	var agreed int64
 	for _, item := range stage.Items {

@@ -36,6 +36,7 @@ type Part struct {
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
+// clauses returns the contract clauses of a project, with a price of fen and blank instalments.
 func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
 	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatTerm(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
 		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
@@ -146,6 +147,7 @@ func (s Source) contractKind() document.Kind {
 	})
 }
 
+// contracts returns a document for each contract of the case. books supply a contract number that the case lacks.
 func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 	for _, c := range f.Contracts {
 		b := bookOf(c, books)
@@ -196,6 +198,7 @@ func (s Source) agreementKind() document.Kind {
 	})
 }
 
+// agreements returns a document for each grant agreement of the case. books supply a number that the case lacks.
 func (f caseFile) agreements(books []book) (all []actDocument[Agreement]) {
 	for _, c := range f.Contracts {
 		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: newParties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.communityNames(c.Act, c.Communities),

@@ -68,6 +68,7 @@ func textIf(holds bool, text string) string {
 	return ""
 }
 
+// openings returns the record of each opening of offers. A draft has spare rows.
 func (f caseFile) openings() (all []actDocument[Opening]) {
 	for _, o := range f.Openings {
 		d := Opening{Head: f.head(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: formatClosingTime(o.Project), Place: orBlank(o.Place),
@@ -118,6 +119,7 @@ func validBids(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
 
+// scoreSheets returns a score sheet for each member of each scored evaluation, or a blank one for a draft without members.
 func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	for _, e := range f.Evaluations {
 		if !isScored(e.Channel) || len(validBids(e)) == 0 {
@@ -135,6 +137,7 @@ func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	return all
 }
 
+// marksOf returns the marks that the member with an index gave a bid, or the zero value.
 func marksOf(b purchasing.Bid, member int) purchasing.Marks {
 	if member < 0 || member >= len(b.Marks) {
 		return purchasing.Marks{}
@@ -219,6 +222,7 @@ func (s Source) scoreSummaryKind() document.Kind {
 	})
 }
 
+// summaries returns the summary of scores of each scored evaluation that has not failed.
 func (f caseFile) summaries() (all []actDocument[Summary]) {
 	for _, e := range f.Evaluations {
 		if !isScored(e.Channel) || e.Failed {

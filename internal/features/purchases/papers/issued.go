@@ -11,7 +11,8 @@ import (
 type Issued struct {
 	Kind document.Kind
 	document.Document[any]
-	// Public: anybody may read it. Otherwise only the supplier with the credit code To; for a reply, only who sent the 质疑.
+	// Public is true if anybody may read it. Otherwise only the supplier with the credit code To may, or for a Reply the
+	// sender of the 质疑.
 	Public bool
 	To     string
 	Reply  bool

@@ -41,6 +41,7 @@ func (s Source) awardLetterKind() document.Kind {
 
 func awardID(round, place int) string { return fmt.Sprintf("%d-%d", round, place) }
 
+// awardLetters returns a letter for each award. Drafts are left out for a user who may not read the evaluation.
 func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 	for _, a := range f.Awards {
 		if a.Draft && !canReadEvaluation(f.Case) { // the winner is not public yet
@@ -77,6 +78,7 @@ func (s Source) replyKind() document.Kind {
 	})
 }
 
+// replies returns the reply to the 质疑 that the case is, or nil if there is none.
 func (f caseFile) replies() []actDocument[Reply] {
 	if f.Remedy == nil || f.Remedy.Reply == nil {
 		return nil

@@ -60,11 +60,12 @@ func readTemplates(names ...string) string {
 
 type unsentKey struct{}
 
-// WithUnsent limits the documents to the drafts of a stage, and fills them with what has been entered there.
+// WithUnsent returns a context in which only the drafts of a stage are listed, filled with what has been typed there.
 func WithUnsent(ctx context.Context, u purchasing.Unsent) context.Context {
 	return context.WithValue(ctx, unsentKey{}, u)
 }
 
+// unsentIn returns what WithUnsent has put into the context, or the zero value.
 func unsentIn(ctx context.Context) purchasing.Unsent {
 	u, _ := ctx.Value(unsentKey{}).(purchasing.Unsent)
 	return u
@@ -95,8 +96,9 @@ type actDocument[T any] struct {
 	data      T
 }
 
-// newListFunc returns the List function of a kind. waits says what the first document of an open case waits for, or "" if it will have
-// none.
+// newListFunc returns the document.Spec.List function of a kind of document. papers returns a case's documents; under
+// WithUnsent only that stage's drafts are listed. While an open case has none, waits returns the title of a placeholder and
+// what it waits for, or "" for no placeholder.
 func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actDocument[T], error), waits func(caseFile) (title, what string)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) (all []document.Document[T], err error) {
 		f, err := s.loadCaseFile(ctx, c)

@@ -67,6 +67,7 @@ func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Repo
 	return f.reports(), nil
 }
 
+// reports returns the committee's report of each evaluation.
 func (f caseFile) reports() (all []actDocument[Report]) {
 	for _, e := range f.Evaluations {
 		d := Report{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: formatDayOf(e.Announced), Medium: orBlank(e.Medium), Closes: formatClosingTime(e.Project),

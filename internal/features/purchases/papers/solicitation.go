@@ -100,6 +100,7 @@ func (s Source) solicitationKind() document.Kind {
 	})
 }
 
+// solicitations returns each version of the procurement documents.
 func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 	for _, s := range f.Solicitations {
 		p := actDocument[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: wordsOf(s.Channel).Documents, data: f.solicitationData(s)}

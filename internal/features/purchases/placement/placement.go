@@ -27,9 +27,9 @@ type Placement struct {
 
 // Store stores the placements of cases.
 type Store interface {
-	// Placements returns those of a case, oldest first.
+	// Placements returns the placements of a case, oldest first.
 	Placements(ctx context.Context, number string) ([]Placement, error)
-	// AddPlacement appends one, and notes it in the audit log under the notice's title. It skips an id that it has.
+	// AddPlacement appends a placement, and notes it in the audit log under the notice's title. A known id changes nothing.
 	AddPlacement(ctx context.Context, number, title string, p Placement) error
 }
 

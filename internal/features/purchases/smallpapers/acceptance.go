@@ -43,8 +43,9 @@ func acceptanceKind() document.Kind {
 	})
 }
 
-// listAcceptance returns a blank note while the acceptance is open, the completed one while it stands, and the failed one of a purchase that was given up.
-// A purchase with a contract is accepted in the ledger.
+// listAcceptance returns the acceptance note (验收单) of a small purchase: blank while the task is open, completed once it has
+// passed, and void or failed if the purchase was given up. A purchase with a contract has none: it is accepted in the
+// ledger.
 func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acceptance], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil || !f.SignedOn.IsZero() {

@@ -42,7 +42,8 @@ func contractKind(ledger contracts.Reader) document.Kind {
 	})
 }
 
-// listContract returns the text to be signed while the signing is open, and the signed one while the signing stands.
+// listContract returns the contract document of a small purchase: the text to sign while the signing task is open, the
+// signed text afterwards, and otherwise nil.
 func listContract(c document.Case, ledger contracts.Reader) ([]document.Document[contract], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil {

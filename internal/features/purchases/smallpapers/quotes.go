@@ -40,7 +40,8 @@ func quotesKind() document.Kind {
 	})
 }
 
-// listQuotes returns the comparison of the present application. A purchase that needed none has none.
+// listQuotes returns the comparison of quotes (比价记录) for the current application, or nil if it has neither other quotes nor
+// a reason for their lack.
 func listQuotes(_ context.Context, c document.Case) ([]document.Document[comparison], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil || len(f.Quotes) == 0 && strings.TrimSpace(f.WhyFew) == "" {

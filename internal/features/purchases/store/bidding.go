@@ -106,17 +106,17 @@ func (r *Reader) findSupplier(ctx context.Context, where, value string) (who bid
 	return who, row.Password, err
 }
 
-// Supplier implements bidding.Reader.
+// Supplier returns the supplier with a credit code, and its password hash.
 func (r *Reader) Supplier(ctx context.Context, code string) (bidding.Supplier, string, error) {
 	return r.findSupplier(ctx, "code = ?", code)
 }
 
-// SupplierByID implements bidding.Reader.
+// SupplierByID returns the supplier with an id, and its password hash.
 func (r *Reader) SupplierByID(ctx context.Context, id string) (bidding.Supplier, string, error) {
 	return r.findSupplier(ctx, "id = ?", id)
 }
 
-// SealedOffers implements bidding.Reader.
+// SealedOffers returns the encrypted offers of the bidders, given by pseudonym.
 func (r *Reader) SealedOffers(ctx context.Context, bidders []string) ([]bidding.Sealed, error) {
 	var all []offerRow
 	for piece := range db.Pieces(bidders) {
@@ -129,7 +129,7 @@ func (r *Reader) SealedOffers(ctx context.Context, bidders []string) ([]bidding.
 	return db.Convert(all, offerRow.toSealed)
 }
 
-// AddSupplier implements bidding.Store.
+// AddSupplier stores a new supplier with its contact details encrypted. It refuses a credit code that has an account.
 func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHash string) error {
 	if err := db.CheckText(s.Code, s.Name, s.Contact, s.Phone, s.Mail); err != nil {
 		return err
@@ -165,7 +165,8 @@ func lateError() error {
 	return db.Conflict(bidding.CodeLate, "已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
 }
 
-// PutOffer implements bidding.Store.
+// PutOffer stores the offer that seal encrypts, and moves the bidder's earlier one to the former offers. It refuses from the
+// deadline on, and beyond the quota.
 func (w *Writer) PutOffer(
 	ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
 ) (kept bidding.Sealed, err error) {
@@ -197,7 +198,7 @@ func (w *Writer) PutOffer(
 	return kept, err
 }
 
-// DropOffer implements bidding.Store.
+// DropOffer withdraws a bidder's offer by moving it to the former offers. It refuses from the deadline on.
 func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
 	return w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {
@@ -211,7 +212,8 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 	})
 }
 
-// EndRound implements bidding.Store.
+// EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It refuses before
+// until.
 func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]bidding.Sealed, error) {
 	var rows []offerRow
 	err := w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {

@@ -47,13 +47,13 @@ func decryptMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Me
 	return m, err
 }
 
-// Members implements committee.Store.
+// Members returns the decrypted members of a meeting, the earliest first.
 func (r *Reader) Members(ctx context.Context, of committee.Meeting) ([]committee.Member, error) {
 	q := r.db.Read(ctx).Where("case_number = ? AND round = ?", of.Case, of.Round).Order("place, id")
 	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) { return decryptMember(r.db.Read(ctx), r.safe, row) })
 }
 
-// Member implements committee.Store.
+// Member returns the member with an id, or the zero value if there is none.
 func (r *Reader) Member(ctx context.Context, id string) (committee.Member, error) {
 	var row memberRow
 	if _, err := hex.DecodeString(id); err != nil { // it comes from a URL
@@ -65,7 +65,8 @@ func (r *Reader) Member(ctx context.Context, id string) (committee.Member, error
 	return decryptMember(r.db.Read(ctx), r.safe, row)
 }
 
-// ChangeMember implements committee.Store. The audit log, which administrators read, gets neither the member's full name nor the marks.
+// ChangeMember applies change to the member of that name, or to a new one, under a lock, and saves it if its history has
+// grown. The audit log, which administrators read, gets neither the member's full name nor the marks.
 func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name string, change func(*committee.Member) error) (m committee.Member, err error) {
 	if err := db.CheckText(name); err != nil {
 		return m, err

@@ -39,13 +39,13 @@ type entryRow struct {
 
 func (entryRow) TableName() string { return "contract_entries" }
 
-// Contracts implements contracts.Reader.
+// Contracts returns the summaries of all contracts, most recently signed first.
 func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Order("signed DESC, id")
 	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
 }
 
-// Contract implements contracts.Reader.
+// Contract returns a contract's book, up to the first entry that was altered in the database.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
 	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())
 	if err != nil {
@@ -96,7 +96,8 @@ func chainHash(before, body string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// WriteContract implements contracts.Store.
+// WriteContract validates an entry and appends it to a contract's book; an entry with terms creates the book. It refuses an
+// altered book and the buyer's duplicate numbers and vouchers, and locks the claims of the context. It is idempotent.
 func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if e.Agreed != nil {

@@ -29,7 +29,8 @@ func (r formerRow) toFormer() (bidding.Former, error) {
 	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
 }
 
-// retireOffer moves the offer of a bidder to the former offers, and reports whether there was one.
+// retireOffer moves a bidder's offer to the former offers, and reports whether there was one. It refuses if h.Once is set
+// and there is an offer, or if the offer is not the one that h.Replaces names.
 func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
@@ -55,7 +56,7 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	return true, db.ErrorOf(tx.Delete(&old[0]), "take an offer away")
 }
 
-// FormerOffers implements bidding.Reader.
+// FormerOffers returns the replaced and withdrawn offers of the bidders, given by pseudonym.
 func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.Former, error) {
 	var all []formerRow
 	for piece := range db.Pieces(bidders) {
@@ -68,7 +69,7 @@ func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.
 	return db.Convert(all, formerRow.toFormer)
 }
 
-// FormerOffersOf implements bidding.Reader.
+// FormerOffersOf returns the replaced and withdrawn offers of a round, in the order in which they ended.
 func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Former, error) {
 	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the former offers of a round", formerRow.toFormer)
 }
@@ -76,7 +77,7 @@ func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Fo
 // maxCleared is how many offers are cleared at a time.
 const maxCleared = 200
 
-// UnclearedOffers implements bidding.Store.
+// UnclearedOffers returns up to maxCleared former offers whose files are due for deletion.
 func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]bidding.Former, error) {
 	var rows []formerRow
 	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -93,7 +94,7 @@ func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time
 	return db.Convert(rows, formerRow.toFormer)
 }
 
-// ClearOffer implements bidding.Store.
+// ClearOffer records that the files of a former offer are deleted.
 func (w *Writer) ClearOffer(ctx context.Context, f bidding.Former) error {
 	result := w.db.Write(ctx).Model(&formerRow{}).Where("print = ?", f.Fingerprint).Update("files", nil)
 	return db.ErrorOf(result, "note that files are deleted")

@@ -24,7 +24,7 @@ type letterRow struct {
 
 func (letterRow) TableName() string { return "supplier_letters" }
 
-// Letters implements bidding.Reader.
+// Letters returns the suppliers' letters about a purchase, oldest first.
 func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id")
 	return db.List(q, "the letters", func(l letterRow) (bidding.Letter, error) {
@@ -33,7 +33,7 @@ func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, 
 	})
 }
 
-// AddLetter implements bidding.Store. It locks the supplier's row.
+// AddLetter stores a letter once, dated by the database's clock. It checks the quotas while the supplier's row is locked.
 func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(time.Time) time.Time) error {
 	if err := db.CheckText(l.Case, l.Points); err != nil {
 		return err

@@ -20,14 +20,14 @@ func (settingRow) TableName() string { return "settings" }
 
 func prefixSetting(district string) string { return "ocds.prefix." + district }
 
-// OpenDataPrefix implements contracts.Store.
+// OpenDataPrefix returns the ocid prefix of a district, or "" if none is set.
 func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, error) {
 	var row settingRow
 	result := r.db.Read(ctx).Where("id = ?", prefixSetting(district)).Limit(1).Find(&row)
 	return row.Value, db.ErrorOf(result, "read the prefix of open data")
 }
 
-// SetOpenDataPrefix implements contracts.Store.
+// SetOpenDataPrefix stores the ocid prefix of a district, and writes a change to the audit log.
 func (w *Writer) SetOpenDataPrefix(ctx context.Context, district, prefix string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var old settingRow

@@ -21,13 +21,13 @@ type placementRow struct {
 
 func (placementRow) TableName() string { return "notice_placements" }
 
-// Placements implements placement.Store.
+// Placements returns the records of where a case's notices were published, oldest first.
 func (r *Reader) Placements(ctx context.Context, number string) ([]placement.Placement, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("seq, id")
 	return db.List(q, "the placements", func(row placementRow) (placement.Placement, error) { return db.Decode[placement.Placement](row.Body) })
 }
 
-// AddPlacement implements placement.Store.
+// AddPlacement stores a placement once, and writes it to the audit log under the notice's title.
 func (w *Writer) AddPlacement(ctx context.Context, number, title string, p placement.Placement) error {
 	if err := db.CheckText(p.Medium, p.Where, p.Why); err != nil {
 		return err

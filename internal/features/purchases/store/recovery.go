@@ -76,7 +76,7 @@ func lockSupplier(tx *gorm.DB, where, value string) (row supplierRow, err error)
 	return row, db.ErrorOf(result, "lock a supplier")
 }
 
-// Recoveries implements bidding.Reader.
+// Recoveries returns the password resets of a credit code, or with "" of all suppliers, oldest first.
 func (r *Reader) Recoveries(ctx context.Context, code string) ([]bidding.Recovery, error) {
 	if code == "" {
 		return listRecoveries(r.db.Read(ctx))
@@ -84,7 +84,8 @@ func (r *Reader) Recoveries(ctx context.Context, code string) ([]bidding.Recover
 	return listRecoveries(r.db.Read(ctx).Where("code = ?", code))
 }
 
-// RequestRecovery implements bidding.Store.
+// RequestRecovery stores and audits a request to reset a password, and voids the same street's pending ones for that
+// supplier.
 func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if _, err := lockSupplier(tx, "code = ?", r.Code); err != nil {
@@ -109,7 +110,8 @@ func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error 
 	})
 }
 
-// DecideRecovery implements bidding.Store.
+// DecideRecovery stores and audits the decision on a password reset. A confirmation replaces the password by unusableHash,
+// and voids the supplier's other codes.
 func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d bidding.Decision, now time.Time, unusableHash string) (bidding.Recovery, error) {
 	if err := db.CheckText(d.Why); err != nil {
 		return r, err
@@ -144,7 +146,7 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 	return r, err
 }
 
-// Reset implements bidding.Reader.
+// Reset returns the reset code that was last sent to a supplier. Its Code is empty if there is none.
 func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, error) {
 	var row resetRow
 	if err := r.db.Read(ctx).Where("supplier = ? AND by_name = ''", supplier).Limit(1).Find(&row).Error; err != nil {
@@ -153,13 +155,14 @@ func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, err
 	return bidding.Reset{Code: row.Code, Until: db.Moment(row.Until)}, nil
 }
 
-// SaveReset implements bidding.Store.
+// SaveReset stores a supplier's reset code, replacing any earlier one.
 func (w *Writer) SaveReset(ctx context.Context, supplier string, r bidding.Reset) error {
 	result := db.Replace(w.db.Write(ctx), "supplier").Create(&resetRow{Supplier: supplier, Code: r.Code, Until: db.Micros(r.Until)})
 	return db.ErrorOf(result, "keep a code for a new password")
 }
 
-// ResetPassword implements bidding.Store.
+// ResetPassword sets a supplier's password if the code of r is still valid, records the reset, and voids all the supplier's
+// codes.
 func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, passwordHash string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		who, err := lockSupplier(tx, "code = ?", r.Code)

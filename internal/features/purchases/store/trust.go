@@ -35,7 +35,7 @@ func mandateRows(tx *gorm.DB, supplier string) (rows []mandateRow, err error) {
 	return rows, db.ErrorOf(result, "read the mandates")
 }
 
-// Mandates implements bidding.Reader.
+// Mandates returns a supplier's mandates, oldest first.
 func (r *Reader) Mandates(ctx context.Context, supplier string) (bidding.Mandates, error) {
 	rows, err := mandateRows(r.db.Read(ctx), supplier)
 	if err != nil {
@@ -44,7 +44,7 @@ func (r *Reader) Mandates(ctx context.Context, supplier string) (bidding.Mandate
 	return db.Convert(rows, mandateRow.toMandate)
 }
 
-// Suppliers implements bidding.Reader.
+// Suppliers returns all suppliers with their last mandate, the most recent mandate first.
 func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 	var rows []supplierRow
 	if err := r.db.Read(ctx).Order("at, id").Find(&rows).Error; err != nil {
@@ -70,7 +70,7 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 	return all, err
 }
 
-// AddMandate implements bidding.Store.
+// AddMandate stores a mandate within the quota. It does nothing if the mandate in force has the same file.
 func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	if err := db.CheckText(m.Name, m.Type); err != nil {
 		return err
@@ -102,7 +102,8 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	})
 }
 
-// JudgeMandate implements bidding.Store.
+// JudgeMandate adds a verdict to a supplier's mandate, and writes it to the audit log. Repeating the last verdict changes
+// nothing.
 func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v bidding.Verdict) (m bidding.Mandate, err error) {
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return m, err

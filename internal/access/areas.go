@@ -76,7 +76,7 @@ func RequireInUse(u record.Unit) error {
 	return nil
 }
 
-// IsBelowAny reports whether a unit path is at or under any of the given paths.
+// IsBelowAny reports whether the unit path lies at or under any of the paths in of. Empty paths match nothing.
 func IsBelowAny(path string, of []string) bool {
 	return slices.ContainsFunc(of, func(p string) bool { return p != "" && strings.HasPrefix(path, p) })
 }

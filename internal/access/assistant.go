@@ -32,7 +32,7 @@ func (p *Principal) AsSigners() []*Principal {
 	return signers
 }
 
-// ReadsOnly reports whether all usable posts are reading posts, and the principal represents nobody.
+// ReadsOnly reports whether all usable posts have read-only roles, and the principal is nobody's deputy.
 func (p *Principal) ReadsOnly() bool {
 	for _, post := range p.Usable() {
 		if !post.Role.IsReadOnly() {

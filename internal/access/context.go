@@ -23,8 +23,8 @@ func From(ctx context.Context) *Principal {
 	return who
 }
 
-// AuditActor returns the caller at a network address as the audit log records it. who is nil without a
-// session.
+// AuditActor returns the audit log's description of a caller: the network address, the time and, unless who is nil, the user and
+// post.
 func (dir *Directory) AuditActor(address string, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: address, At: dir.Clock.Now()}
 	if who != nil {
@@ -33,6 +33,7 @@ func (dir *Directory) AuditActor(address string, who *Principal) record.AuditAct
 	return d
 }
 
+// fillAuditActor returns d with the user, the active post and its area filled in.
 func (p *Principal) fillAuditActor(d record.AuditActor) record.AuditActor {
 	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
 	return d

@@ -10,8 +10,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Controllers are the people who could have used an account at some moment, by login. Each value is the chain of controls that
-// gave the person access; it is empty for the account's holder.
+// Controllers maps the login of each person who could have used an account at some moment to the chain of controls (see
+// record.Control) that gave that person access. The chain is empty for the account's holder.
 type Controllers map[string][]record.Control
 
 // ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
@@ -24,7 +24,7 @@ func (dir *Directory) ControllersOf(ctx context.Context, area string, act record
 	return dir.findControllers(controls, area, act), nil
 }
 
-// findControllers is ControllersOf on controls that have been read already.
+// findControllers returns the holder of act's account and everybody who controlled it at the time of act, according to controls.
 func (dir *Directory) findControllers(controls []record.Control, area string, act record.Act) Controllers {
 	found := Controllers{act.User: nil}
 	seen := map[string]bool{}
@@ -52,6 +52,7 @@ func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }
 
+// actTime returns the time of an act, or the current time if the act has none.
 func (dir *Directory) actTime(act record.Act) time.Time {
 	if act.At.IsZero() {
 		return dir.Clock.Now()

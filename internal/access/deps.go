@@ -43,7 +43,8 @@ type Reader interface {
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 }
 
-// Controls stores the results of the checks of two-person steps and of tokens.
+// Controls stores what this package's checks produce: requests to verify accounts, marks on cases, audit entries and the use of
+// tokens.
 type Controls interface {
 	// AskToVerify notifies each officer, once per source, that a step is blocked until the named people's accounts are verified.
 	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error

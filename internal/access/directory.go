@@ -58,14 +58,14 @@ type cache struct {
 	unitsAt  time.Time
 }
 
-// Forget invalidates the cache. Call it after changing accounts, posts or units.
+// InvalidateCache drops the cached accounts and units. Call it after changing accounts, posts or units.
 func (dir *Directory) Forget() {
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
 	dir.cache.accounts, dir.cache.units = nil, nil
 }
 
-// Account reads a user with the posts and delegations of today.
+// Account returns a user with today's posts and delegations, from the cache if it is younger than CacheAge.
 func (dir *Directory) Account(ctx context.Context, user string) (Account, error) {
 	now := dir.Clock.Engine()
 	dir.cache.mu.Lock()
@@ -89,6 +89,7 @@ func (dir *Directory) Account(ctx context.Context, user string) (Account, error)
 	return a, nil
 }
 
+// readAccount reads a user with today's posts and delegations from the store, bypassing the cache.
 func (dir *Directory) readAccount(ctx context.Context, login string) (Account, error) {
 	user, hash, err := dir.Reader.UserByLogin(ctx, login)
 	if err != nil {
@@ -149,7 +150,7 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	return units, nil
 }
 
-// VisibleCase reads a case within the scope of the session.
+// VisibleCase reads a case. It returns a not-found refusal if the case is outside the session's scope.
 func (dir *Directory) VisibleCase(ctx context.Context, number string) (record.Case, error) {
 	return dir.Reader.Case(ctx, From(ctx).Scope, number)
 }

@@ -32,6 +32,7 @@ const (
 	FirstFactor   = "factor"
 )
 
+// errSetupFirst returns the refusal for a user who must first complete the setup step FirstPassword or FirstFactor.
 func errSetupFirst(first string) error {
 	if first == FirstFactor {
 		return procedure.Errorf(procedure.Forbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")

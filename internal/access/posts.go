@@ -43,8 +43,8 @@ func InRole(roles ...procedure.Role) func(record.Post) bool {
 	return func(p record.Post) bool { return slices.Contains(roles, p.Role) }
 }
 
-// Has reports whether a usable post has one of the roles, in any unit. Before it guards data, the principal must be narrowed
-// by a policy with roles or by Directory.ForCase.
+// Has reports whether a usable post has one of the roles, in any unit. Before using it to guard data, narrow the principal with
+// Directory.ForRoute or Directory.ForCase.
 func (p *Principal) Has(roles ...procedure.Role) bool {
 	return slices.ContainsFunc(p.Usable(), InRole(roles...))
 }
@@ -89,8 +89,8 @@ func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 	return q
 }
 
-// ForCase narrows the usable posts to those that see a case, and leaves the scope unchanged. If no post sees it, the user sees
-// the case by name or as a deputy, if at all, and keeps only the post with the fewest rights.
+// ForCase returns a copy of p whose usable posts are only those that see a case; its scope is unchanged. If no post sees the
+// case, the user sees it by name or as a deputy, if at all, and only the post with the fewest rights stays usable.
 func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
@@ -107,7 +107,8 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	return q, nil
 }
 
-// findPostsSeeingCase also returns the case if any post sees it. It queries the store once for each distinct set of limits.
+// findPostsSeeingCase returns the posts whose scope includes a case and, if there are any, the case. It queries the store once
+// for each distinct set of limits (see record.Grant.SameLimits).
 func (dir *Directory) findPostsSeeingCase(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
 	audience, err := dir.Reader.Audience(ctx, []string{number})
 	if err != nil {
@@ -148,7 +149,7 @@ func privilegeRank(r procedure.Role) int {
 	return 0
 }
 
-// RoleNames returns the titles of the person's posts, for a refusal.
+// RoleNames returns the titles of the user's posts as one text, for the message of a refusal.
 func (p *Principal) RoleNames() string {
 	var names []string
 	for _, post := range append([]record.Post{p.Active}, p.Posts...) {

@@ -38,6 +38,7 @@ type Delegated struct {
 	allPosts []record.Post // the delegator's posts, including those that have ended
 }
 
+// covers reports whether the delegation applies to a kind of procedure.
 func (r Delegated) covers(kind procedure.Kind) bool {
 	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
 }
@@ -97,8 +98,8 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 	return p.withPosts(usable).Prefer(PostID(active.ID))
 }
 
-// newAssignment returns a post with its scope: its tasks and its subtree. A hotline also sees all cases that residents file in
-// its district, including those settled at lower levels.
+// newAssignment returns a post with its scope: its tasks and the cases of its subtree, except those in keptFrom. A hotline also
+// sees all cases that residents file in its district, including those settled at lower levels.
 func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
 	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
 		scope: record.Scope{WidenGrant(record.Grant{KeptFrom: keptFrom}, post, units)}}

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// ForRoute chooses the posts in which an admitted principal calls a route. number and district are the parameters of its path, or empty.
+// ForRoute returns the principal narrowed to the posts that apply to a route, with the best suited post as the active one. Call
+// it after Admit. number and district are the route's path parameters, or empty.
 func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Policy, number, district string) (*Principal, error) {
 	if p.Who == policy.Public || len(who.usable) < 2 {
 		return who, nil
@@ -37,8 +38,8 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 	return who, nil
 }
 
-// rolesFor returns the roles that pass an object rule, those with more rights first. The handler makes the check; the guard only
-// chooses the post that the audit log names.
+// rolesFor returns the groups of roles that satisfy a policy's object rule, the group with most rights first. It only serves to
+// choose the post that the audit log names; the handler enforces the rule.
 func (dir *Directory) rolesFor(rule policy.Object, kind procedure.Kind) [][]procedure.Role {
 	switch rule {
 	case policy.Buys, policy.OpensOffers:

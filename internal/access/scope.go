@@ -27,11 +27,13 @@ func (dir *Directory) newScopeBuilder(units record.Tree) scopeBuilder {
 	return b
 }
 
+// withMerged returns a unit's code, followed by the codes of the units that were merged into it.
 func (b scopeBuilder) withMerged(unit string) []string {
 	return append([]string{unit}, slices.Sorted(slices.Values(b.merged[unit]))...)
 }
 
-// namedHolders returns the holders by which tasks, copies and filings name a user in the given posts.
+// namedHolders returns a holder with the user's name for each post, and for each unit merged into the post's unit. They match the
+// tasks, copies and filings that name the user personally.
 func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedure.Holder {
 	var holders []procedure.Holder
 	for _, post := range posts {
@@ -50,7 +52,7 @@ type exclusions struct {
 	outside, amongSeveral, inOnly []record.Exclusion
 }
 
-// findExclusions computes a user's exclusions from all posts that the user has ever held.
+// findExclusions returns which complaints are hidden from a user, given all posts that the user has ever held.
 func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	var x exclusions
 	left := map[string]time.Time{}
@@ -82,7 +84,8 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	return x
 }
 
-// exclusionsOf returns the exclusions of one post. A community sees a complaint about itself once the complaint is assigned to it.
+// exclusionsOf returns which complaints are hidden from the user in one post. A community sees a complaint about itself once the
+// complaint is assigned to it.
 func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
 	switch {
 	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):

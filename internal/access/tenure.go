@@ -58,8 +58,8 @@ func (t Tenure) LostSince(since time.Time) []record.Post {
 	return lost
 }
 
-// KeptAllPostsSince reports whether the person works in a unit and has lost no post since a moment. If so, the person still holds
-// the post in which they acted at that moment, whichever it was.
+// KeptAllPostsSince reports whether the user works in a unit and has lost no post since a moment. If so, the user still holds
+// whichever post they acted in at that moment.
 func (t Tenure) KeptAllPostsSince(unit string, since time.Time) bool {
 	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
@@ -102,7 +102,8 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	return procedure.Actor{}, false
 }
 
-// ReaderFor is ActorFor for the recipient of a copy, who may be named in a post that only reads.
+// ReaderFor returns the actor as which the principal may read a copy sent to h, and whether there is one. Unlike ActorFor, it
+// accepts a read-only post of a user whom h names.
 func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
 	roles := []procedure.Role{h.Role}
 	if h.User != "" && h.Role == "" {
@@ -117,7 +118,8 @@ func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedur
 	return procedure.Actor{}, false
 }
 
-// canActFor reports whether a user may act for a holder in a post. A buyer may itself do what it has entrusted to an agent.
+// canActFor reports whether a user's post has the rights of the holder h. The street office may also act for the purchase agent
+// that it has appointed.
 func (p *Principal) canActFor(h procedure.Holder, user string, post record.Post) bool {
 	if h.User != "" && h.Role == procedure.PurchaseAgent && post.Role == procedure.StreetOffice {
 		return servesUnit(post, h.Unit, p.units)

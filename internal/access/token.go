@@ -38,6 +38,7 @@ func NewToken() (text, digest string) {
 	return text, tokenDigest(text)
 }
 
+// withChecksum returns text followed by its CRC-32 in hexadecimal.
 func withChecksum(text string) string {
 	return fmt.Sprintf("%s%08x", text, crc32.ChecksumIEEE([]byte(text)))
 }
@@ -55,8 +56,9 @@ func isWellFormedToken(text string) bool {
 // usePrecision is the least interval between two writes of a token's time of last use.
 const usePrecision = time.Minute
 
-// PrincipalByToken returns the principal of a bearer token, and counts the request against its account's limit. Nothing is cached: a revoked token
-// fails at once on every server.
+// PrincipalByToken authenticates a bearer token and returns its principal. It counts the request against the account's rate
+// limit, and stores the time and address (from) of the token's last use. Nothing is cached, so a revoked token fails at once on
+// every server.
 func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (*Principal, error) {
 	refuse := func(code, detail string) (*Principal, error) {
 		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)

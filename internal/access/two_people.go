@@ -32,6 +32,7 @@ type Step struct {
 	Strictness Strictness
 }
 
+// refuses reports whether the step's strictness forbids two accounts that share these controls.
 func (s Step) refuses(shared []record.Control) bool {
 	return s.Strictness == RefuseAlways || s.Strictness == RefuseResets && record.AnyReset(shared)
 }
@@ -47,8 +48,9 @@ func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier .
 	return dir.MarkStep(ctx, step, shared)
 }
 
-// CheckStep returns the refusal of a step, or else the controls through which one person could have used two of its accounts.
-// Pass them to MarkStep once the step is done.
+// CheckStep checks that the session's user and the users of the earlier acts are different people. If it refuses the step, it
+// also asks the officers to verify the accounts. Otherwise it returns the controls that the accounts share, if any; pass them to
+// MarkStep once the step is done.
 func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
 	if len(earlier) == 0 {
 		return nil, nil
@@ -86,8 +88,8 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
-// MarkStep notes in the audit log that a step passed with accounts under common control. It also marks the case, unless
-// the accounts are new and the step admits those.
+// MarkStep writes to the audit log that a step passed although one person controlled both accounts, and adds a mark to the case.
+// Newly created accounts are marked only with RefuseAlways. It does nothing if shared is empty.
 func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.Control) error {
 	if len(shared) == 0 {
 		return nil

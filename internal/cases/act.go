@@ -26,12 +26,13 @@ type input struct {
 
 // Prepared is a validated action with the command to store for it.
 type Prepared struct {
-	Case      record.Case
-	Task      *record.Task // nil for an action on the case
-	action    Action
-	Command   procedure.Command
-	Input     input
-	Place     string // ids of the case's open tasks
+	Case    record.Case
+	Task    *record.Task // nil for an action on the case
+	action  Action
+	Command procedure.Command
+	Input   input
+	// Place identifies where the case stands: see Loaded.openTasksKey.
+	Place     string
 	twoPerson twoPersonStep
 }
 
@@ -42,7 +43,8 @@ func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id strin
 	})
 }
 
-// attemptOnTask is one attempt of ActOnTask, which repeats it after a concurrent change.
+// attemptOnTask validates an action on a task, checks the two-person rule, and stores and sends the command. It also marks the
+// assistant's preparation as submitted and deletes the user's draft. ActOnTask repeats it after a concurrent change.
 func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	if err != nil {
@@ -188,8 +190,8 @@ func encodeDisputedFields(m Loaded, o Action, fields []string) (json.RawMessage,
 	return json.Marshal(map[string][]string{"disputed": fields})
 }
 
-// ActOnCase is ActOnTask for an action on the whole case. prove is called to re-authenticate the user before an
-// irreversible action.
+// ActOnCase checks an action on the whole case, stores it and sends it to the workflow. Before a termination it calls prove to
+// re-authenticate the user.
 func (s *Service) ActOnCase(ctx context.Context, call idempotency.Call, number string, action CaseAction, prove func(context.Context) error) (*ActionResult, error) {
 	a, err := s.PrepareOnCase(ctx, number, action)
 	if err == nil && a.Command.Action == procedure.ActTerminate {
@@ -316,6 +318,8 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 	return nil
 }
 
+// noticeToRepublish returns the notice with the given id and the days of its new display. If the action republishes nothing, it
+// returns nil and refuses both parameters.
 func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
@@ -331,7 +335,8 @@ func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Pos
 	return &procedure.Posted{Title: n.Title, Text: n.Text, Body: n.Body, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
 }
 
-// Target resolves the target of an action to a holder: an existing post of a unit, or an active person in it.
+// Target validates the requested target of an action and returns it as a holder: an existing post of a unit, or an active person
+// in it. It returns nil if the action takes no target.
 func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.Holder, error) {
 	if !o.Needs.Target {
 		if t != nil {

@@ -27,8 +27,8 @@ func (o Action) withRefusal(err *procedure.Error) Action {
 	return o
 }
 
-// authorize checks an action with the permission rules that the workflow also uses. It also refuses actions that
-// would have no effect.
+// authorize returns the action, marked as refused if the user may not perform it or it would have no effect. It applies the
+// workflow's permission rules, and those that only the server checks.
 func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
 	c.Actor = m.chooseActor(c)
@@ -111,7 +111,7 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.readAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
 }
 
-// visibleActions removes the operators' actions unless the user is an operator.
+// removeOperatorActions returns the actions without those reserved to operators, unless the user is an operator.
 func visibleActions(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
@@ -122,6 +122,8 @@ func visibleActions(actions []Action, who *access.Principal) []Action {
 	})
 }
 
+// answerAction returns the action that gives one answer to a task, with its required input, and refused if it is forbidden or
+// blocked.
 func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
 	stage, _ := m.proc.Stage(t.Stage)
@@ -220,6 +222,7 @@ func (m Loaded) describePeriod(span procedure.Span) string {
 	return "，" + period.String() + "内"
 }
 
+// returnTargets returns the earlier stages to which the case can be sent back from a task.
 func (m Loaded) returnTargets(t record.Task) []StageRef {
 	var refs []StageRef
 	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })

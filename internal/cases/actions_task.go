@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// operatorAction returns an operator's action on a task. Each needs a reason.
+// operatorAction returns an operator's action on a task, which requires an opinion as its reason. next is the hint at what
+// happens afterwards.
 func (m Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
 	return m.authorize(o, m.actorForTask(t))
@@ -87,6 +88,7 @@ func (m Loaded) urgeAction(t record.Task) Action {
 	return m.authorize(o, m.actorForTask(t))
 }
 
+// otherTasksToUrge returns the ids of the other open tasks of t's stage whose holders the user may urge now.
 func (m Loaded) otherTasksToUrge(t record.Task) (ids []string) {
 	for _, o := range m.Tasks {
 		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urgeAction(o).Allowed {

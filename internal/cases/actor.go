@@ -33,12 +33,13 @@ func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	return first
 }
 
+// contextWithActor returns a context whose principal has the actor's post as the active one.
 func (m Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
 	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
 }
 
-// Starters returns the principal in each post that may start a procedure, the active post first, or else the reason why none may. posts
-// reports whether a role may start it.
+// Starters returns the principal once for each unit in which it may start a procedure, the active post first, or else the reason
+// why it may not. posts reports whether a role may start the procedure.
 func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) ([]*access.Principal, *procedure.Error) {
 	var starters []*access.Principal
 	why := ErrNoProcedure

@@ -19,8 +19,8 @@ type Amendment struct {
 	Reason      string
 }
 
-// Amend opens and answers an amendment in a user's name, with that user's checks. refused is the refusal that the user would get; err is an
-// internal error. A refused answer leaves the amendment open for the user to finish.
+// Amend opens an amendment in the name of a.By and submits its form, with the checks that this user would meet. refused is the
+// message of a refusal; err is an internal error. If the form is refused, the amendment stays open for the user to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
 	return splitRefusal(s.amend(ctx, a))
 }

@@ -62,6 +62,7 @@ func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	return w.units
 }
 
+// amendmentActions returns an action for each amendment of the procedure, refused unless the user holds the deciding post.
 func (m Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,

@@ -12,8 +12,9 @@ import (
 
 // This file serves the routes of residents who are applicants.
 
-// CorrectAsResident validates a resident's corrected application like that of the task's holder. It returns a command with the form, its
-// facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
+// CorrectAsResident validates a resident's corrected application, and stores nothing. It returns a command with the form, its
+// facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the
+// task.
 func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
@@ -39,9 +40,9 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	return err
 }
 
-// MayIssueSlip returns why the user may not print a tracking code for the applicant, or nil. The code opens the whole application, so only
-// the post that filed the case may; if that post is vacant, a post that handles the case and reads every field may. Officials cannot replace
-// the code of a resident who filed online.
+// MayIssueSlip returns a refusal unless the user may print the slip with the applicant's tracking code. The code opens the whole
+// application, so only the post that filed the case may; if that post is vacant, a post that handles the case and reads every
+// field may. Officials cannot replace the code of a resident who filed online.
 func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
 	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")

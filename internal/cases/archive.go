@@ -70,6 +70,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	return slices.DeleteFunc(list, func(p ArchivePart) bool { return len(p.Papers) == 0 }), nil
 }
 
+// archiveCase adds a case's application form, attachments and notices to the archive.
 func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) error {
 	first := "申请"
 	if len(m.proc.Segments) > 0 {
@@ -139,6 +140,7 @@ func (s *Service) archiveAttachments(ctx context.Context, m Loaded, list *Archiv
 	return nil
 }
 
+// archiveModuleFiles adds the files that the procedure's extension contributes to the archive.
 func (s *Service) archiveModuleFiles(ctx context.Context, m Loaded, list *Archive) error {
 	if add := s.extension(m.proc).Archive; add != nil {
 		return add(ctx, m.Case, list)
@@ -146,6 +148,7 @@ func (s *Service) archiveModuleFiles(ctx context.Context, m Loaded, list *Archiv
 	return nil
 }
 
+// archiveChildCases adds a section for each child case that the user sees, with a link to it and its attachments.
 func (s *Service) archiveChildCases(ctx context.Context, m Loaded, list *Archive) error {
 	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
 	if err != nil || family == nil {

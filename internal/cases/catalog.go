@@ -87,7 +87,8 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.
 var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
 
-// CheckFiling validates an application before it is filed. It never writes.
+// CheckFiling validates an application before it is filed, and returns the findings, warnings about vacant posts and the
+// timetable. It never writes.
 func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
 	intake, who, err := s.IntakeForCheck(ctx, kind)
 	if err != nil {
@@ -109,7 +110,8 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns the intake of a procedure, and the user as filer in the first post whose role passes may.
+// IntakeFor returns the intake of a procedure, and the user as filer in the first post whose role passes may. It refuses a user
+// who may not start the procedure.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
@@ -138,12 +140,13 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 // IsBlocking reports whether a finding prevents filing.
 func IsBlocking(f procedure.Finding) bool { return f.Level == procedure.Block }
 
-// ValidateFiling repeats the validation that the form showed, and returns an error for any blocking finding.
+// ValidateFiling runs the intake's check on a form, and returns an error if a finding blocks the filing.
 func (s *Service) ValidateFiling(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
 	_, err := s.runBlockingCheck(ctx, intake, form, who)
 	return err
 }
 
+// runBlockingCheck returns the intake's check of a form, with an error if a finding blocks the filing.
 func (s *Service) runBlockingCheck(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) (procedure.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
@@ -152,6 +155,7 @@ func (s *Service) runBlockingCheck(ctx context.Context, intake procedure.Intake,
 	return check, err
 }
 
+// blockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
 func blockedFilingError(c procedure.Check) error {
 	p := procedure.Invalidf("case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
 	for _, f := range c.Findings {

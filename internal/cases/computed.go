@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// StoreFiling stores a validated application. The form of a definition gets its computed fields here, whatever was sent for them.
+// StoreFiling stores the start command and the form of a validated application, and retries after a concurrent change. For a
+// procedure defined as data it overwrites the form's computed fields.
 func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.computeAndStore(ctx, a, procedure.Check{})
@@ -42,7 +43,8 @@ func countsCases(p procedure.Procedure) bool {
 	return p.Definition != "" && json.Unmarshal(p.UI, &ui) == nil && ui.Counts
 }
 
-// SamePersonCases returns the other cases that a case's computed fields count, as far as the session may open them.
+// SamePersonCases returns the other cases of the same person that a case's computed fields count, as far as the session may open
+// them.
 func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]procedure.AlikeCase, error) {
 	found := []procedure.AlikeCase{}
 	published, err := s.Definitions.Published(ctx, kase.Kind, kase.Version)

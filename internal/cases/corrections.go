@@ -56,6 +56,8 @@ func (m Loaded) requestsCorrection(t record.Task, o procedure.Option) bool {
 	})
 }
 
+// loadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still included: see
+// filterFiling.
 func (s *Service) loadFilingView(ctx context.Context, m Loaded) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
 	if err != nil {
@@ -80,6 +82,7 @@ func (s *Service) loadFilingView(ctx context.Context, m Loaded) (FilingView, err
 	}, err
 }
 
+// canFillForm reports whether a task is open, takes a form and is held by the user.
 func (m Loaded) canFillForm(t record.Task) bool {
 	return t.Unfinished() && m.takesForm(t) && m.holdsTask(t)
 }
@@ -228,8 +231,8 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	return c, err
 }
 
-// unresolvedRefusal returns the refusal of another answer to a deciding task, if the check blocks with the same code: the form has not
-// removed the cause, so both answers get the same response.
+// unresolvedRefusal returns the refusal of one of the task's other actions, if the check blocks with the same code, and else nil.
+// The form has then not removed the cause, so both answers get the same response. It applies only to stages that decide.
 func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
 		return nil

@@ -11,7 +11,7 @@ import (
 
 // Each seat of a 会签 is signed by a different person, so no user is given a second seat.
 
-// CosigningRound returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
+// CosigningRound returns a key that is equal for all tasks of one co-signing round (会签), or "" if the task is not part of one.
 func CosigningRound(t record.Task) string {
 	if !t.Sign.IsCosigned() || t.Parent != "" {
 		return ""
@@ -25,7 +25,8 @@ func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())
 }
 
-// checkCosigner refuses to transfer a seat to the holder of another, or to a post whose people have all signed or are needed for another.
+// checkCosigner refuses to transfer a co-signing task to a holder who has another task of the same round, or to a post whose
+// people have all signed or are needed for another task of it.
 func (s *Service) checkCosigner(ctx context.Context, m Loaded, t record.Task, to procedure.Holder) error {
 	round := CosigningRound(t)
 	if round == "" {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// clearProvisional clears the task's 暂定 mark if the holidays of its deadline's year have been loaded since.
+// clearProvisional returns the task without its provisional (暂定) mark if the holidays of its deadline's year have been loaded
+// since.
 func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	if d, err := calendar.ParseDate(t.Day); err == nil && cal.Loaded(d.Year) {
 		t.Provisional = false
@@ -20,7 +21,8 @@ func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	return t
 }
 
-// refreshProvisional recomputes a running 暂定 deadline with the current calendar. It leaves one whose day would move unchanged.
+// refreshProvisional returns a running provisional (暂定) deadline recomputed with the current calendar. If its last day would
+// move, it returns the deadline unchanged.
 func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
 	if !d.Deadline.Provisional || d.State != "running" {
 		return d, nil
@@ -36,8 +38,8 @@ func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadl
 	return d, err
 }
 
-// Deadlines returns the clocks of a case. A paused one is recomputed with its pause, because the record has the day
-// from before the pause and readers want the time remaining.
+// Deadlines returns the deadlines of a case for display. A paused one is recomputed with its pause, because the stored day is
+// that from before the pause and readers want the time remaining.
 func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.CaseDeadlines(ctx, number)
 	if err != nil {
@@ -54,7 +56,8 @@ func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]recor
 	return s.updateDeadlines(ctx, t.Case, deadlines)
 }
 
-// updateDeadlines prepares stored deadlines for display: it names the awaited applicant, and recomputes provisional and paused ones.
+// prepareDeadlinesForDisplay changes deadlines in place and returns them: it names the awaited applicant, and recomputes
+// provisional and paused deadlines. It stores nothing.
 func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
@@ -243,6 +246,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	return rows, nil
 }
 
+// showWait sets the row's next step, responsible party and due date from a wait.
 func (r *CaseRow) showWait(w record.Wait, now time.Time) {
 	r.NextTitle, r.NextWho = w.For, w.Court
 	if w.Court == procedure.Time {

@@ -21,8 +21,8 @@ const SendBudget = 5 * time.Second
 // backgroundTimeout is how long the server keeps waiting for a command after SendBudget. By then the relay has taken over.
 const backgroundTimeout = time.Minute
 
-// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil. It ignores the case's state, which
-// the first request has changed.
+// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil if there is none. A
+// pending command is sent again. It ignores the case's state, which the first request has changed.
 func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored == nil || err != nil {
@@ -31,8 +31,9 @@ func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call
 	return s.deliver(ctx, *stored, nil)
 }
 
-// refuseOrReplay refuses an action that is not possible now, unless that is because the same request already did it,
-// even a moment ago. A possible action needs no lookup of its key: storing it finds the duplicate.
+// refuseOrReplay handles an action that validation has refused with why. If the same request has already stored its command, even
+// a moment ago, it returns that command's result. Otherwise it returns the refusal, after saveDraftOnRefusal. A valid action
+// needs no such lookup: storing it finds the duplicate.
 func (s *Service) refuseOrReplay(ctx context.Context, call idempotency.Call, a Prepared, why error) (*ActionResult, error) {
 	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
@@ -55,7 +56,8 @@ func (s *Service) StoredOnce(ctx context.Context, call idempotency.Call, store f
 	return stored, err
 }
 
-// storedCommand returns the command that is stored under the call's key, or nil.
+// storedCommand returns the command stored under the call's key, or nil. It returns ErrKeyReused if that command is of another
+// user or request.
 func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*record.Command, error) {
 	stored, err := s.Reader.Command(ctx, call.Key)
 	switch {
@@ -83,6 +85,8 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
+// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result. If the store refuses
+// it, the input may be saved as a draft.
 func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
 	c.Head = kase.Seq
@@ -99,8 +103,8 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 	return s.deliver(ctx, *stored, t)
 }
 
-// deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. t is the
-// command's task, and may be nil.
+// deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. After
+// a change of the form it reassigns the open tasks. t is the command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
 	if errors.Is(err, ErrUnconfirmed) {
@@ -160,8 +164,8 @@ func (s *Service) awaitInBackground(ctx context.Context, c record.Command) {
 // ErrUnconfirmed means that the engine has not confirmed a command in time. The command stays pending, and the relay sends it again.
 var ErrUnconfirmed = errors.New("the command is not confirmed yet")
 
-// SendAndSettle is Send, and stores a refusal as the command's outcome, so that a repeated request gets the same one. It returns that
-// refusal, ErrUnconfirmed, or an internal error.
+// SendAndSettle sends a command to the engine and stores a refusal as its outcome, so that a repeated request gets the same one.
+// It returns that refusal, ErrUnconfirmed, or an internal error.
 func (s *Service) SendAndSettle(ctx context.Context, c record.Command) error {
 	_, err := s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error { return refusal })
 	return err
@@ -186,7 +190,8 @@ func (s *Service) sendAndSettle(ctx context.Context, c record.Command, complete 
 	return receipt, refusal
 }
 
-// sendForUser is SendAndSettle for a command of the session. If the case refuses it, the user's input is saved as a draft.
+// sendForUser sends a command of the session's user and stores a refusal, like SendAndSettle. If the case refuses it, the user's
+// input is saved as a draft.
 func (s *Service) sendForUser(ctx context.Context, c record.Command, t *record.Task) (procedure.Receipt, error) {
 	return s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error {
 		if now, err := s.Reader.Task(ctx, access.From(ctx).Scope, c.Task); err == nil {

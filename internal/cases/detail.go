@@ -120,6 +120,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	return &d, err
 }
 
+// procedureHead returns the description of the case's procedure that the case's page needs.
 func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 	intake := s.Intakes[m.Case.Kind]
 	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.WithFieldAccess().Stages, Board: m.proc.Board,
@@ -127,6 +128,7 @@ func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 		Refuses: m.proc.Refuses, Planned: intake.PlanDays != nil && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }
 
+// loadHead returns the sequence number and hash of a case's last event.
 func (s *Service) loadHead(ctx context.Context, kase record.Case) (Head, error) {
 	if kase.Seq == 0 {
 		return Head{}, nil
@@ -138,7 +140,7 @@ func (s *Service) loadHead(ctx context.Context, kase record.Case) (Head, error) 
 	return Head{Seq: events[0].Seq, Hash: events[0].Hash}, nil
 }
 
-// Events returns a page of the record of a case, without what the session may not read.
+// Events returns a page of a case's event log with a sentence for each event, without what the session may not read.
 func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -212,7 +214,8 @@ func (m Loaded) describeEventTask(e procedure.Event) string {
 	return m.Tasks[i].Holder.Title() + "「" + m.Tasks[i].Title + "」"
 }
 
-// Verify recomputes the chain of a case from its first event.
+// Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
+// user may not read all fields.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -233,6 +236,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	return &v, nil
 }
 
+// describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.
 func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -274,6 +278,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	return sit.Say(), nil
 }
 
+// compareByDue orders open tasks by deadline. Those without one come last, by their expected day.
 func compareByDue(a, b procedure.Pending) int {
 	switch {
 	case a.Due == nil && b.Due == nil:

@@ -70,6 +70,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Ca
 	return c, nil
 }
 
+// visitReadableDocuments calls visit for each document of a case that the user may read, including those that do not exist yet.
 func (s *Service) visitReadableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
 	c, err := s.loadDocumentCase(ctx, m)
 	if err != nil {
@@ -128,8 +129,8 @@ type DocumentChoice struct {
 	Filter map[string]string
 }
 
-// FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped, and so are specimens among
-// documents that are still to be used.
+// FillDocuments renders the chosen documents of the kind key into one file. It skips documents that do not exist yet, and refuses
+// if none is left. Unless ids are given, used documents are included only if all are used.
 func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
 	k, err := s.DocumentKind(key)
 	if err != nil {
@@ -181,6 +182,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	return &p.File, nil
 }
 
+// listDocuments returns a case's documents of one kind. It refuses a user who may not read that kind.
 func (s *Service) listDocuments(ctx context.Context, m Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
 	if !k.Serves(m.Case.Kind) {
 		return nil, nil

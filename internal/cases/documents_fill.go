@@ -29,6 +29,7 @@ func (s *Service) newPrinter(k document.Kind, current bool) *printer {
 	return &printer{templates: s.Templates, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }
 
+// addDocument loads the data of a case's document and appends the rendered document to the file.
 func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
 	data, err := d.Data(ctx)
 	if err != nil {
@@ -37,6 +38,7 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	return p.add(ctx, c.District, document.Head{Number: c.Number, Day: d.At}, data)
 }
 
+// render appends data to the file, rendered with the district's template of head.Day or, with p.current, that of today.
 func (p *printer) add(ctx context.Context, district string, head document.Head, data any) error {
 	versions, err := p.templates.DocumentTemplates(ctx, district)
 	if err != nil {
@@ -60,7 +62,8 @@ func (p *printer) add(ctx context.Context, district string, head document.Head, 
 	return nil
 }
 
-// FillNotice returns a notice as a document. A notice is public, so no scope applies. link goes into its QR code, and may be empty.
+// FillNotice renders a notice as a printable document. A notice is public, so no scope applies. link goes into its QR code, and
+// may be empty.
 func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -75,7 +78,7 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	return &p.File, p.add(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
 }
 
-// FillIssued returns a document that a module hands to somebody outside the console. The module has decided who may read it.
+// FillIssued renders a document that a module issues to a person outside the console. It checks no permission: the module must.
 func (s *Service) FillIssued(ctx context.Context, k document.Kind, c record.Case, d document.Document[any]) (*document.File, error) {
 	p := s.newPrinter(k, false)
 	p.Title = c.Number + " " + d.Title

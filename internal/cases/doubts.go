@@ -17,12 +17,13 @@ type AnswerDoubt struct {
 	Message string `json:"message"`
 }
 
+// filterDoubts returns the findings that are marked as doubts: warnings that staff should verify before answering.
 func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// waiveReason accepts an answer without the opinion that its task asks for because of a doubt, and adds a doubt that says so. The stage
-// itself requires no opinion, so only the console insists on one.
+// waiveOpinionForDoubt changes a so that an answer is accepted without an opinion, if the task asks for one only because of a
+// doubt, and adds a doubt that says so. The stage itself requires no opinion, so only the console insists on one.
 func (m Loaded) waiveReason(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)

@@ -65,6 +65,7 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 	return &shown
 }
 
+// loadAnswerDraft returns the draft saved from the user's refused answer to a task, or nil if there is none.
 func (s *Service) loadAnswerDraft(ctx context.Context, task string) (*KeptAnswer, error) {
 	user := access.From(ctx).User.ID
 	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))

@@ -54,7 +54,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	return x, err
 }
 
-// Filing returns the application without hidden fields and the hashes that cover them.
+// Filing returns a copy of f without the hidden fields and the hashes that cover them.
 func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	if len(x.hidden) == 0 {
 		return f, nil

@@ -47,6 +47,7 @@ type FirstStep struct {
 	Link  string `json:"link" doc:"page of the console"`
 }
 
+// extension returns the extension that serves a procedure, or the zero Extension.
 func (s *Service) extension(p procedure.Procedure) Extension {
 	if i := slices.IndexFunc(s.Extensions, func(e Extension) bool { return e.Serves(p) }); i >= 0 {
 		return s.Extensions[i]

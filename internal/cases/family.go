@@ -33,6 +33,8 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 	return child, nil
 }
 
+// findOrFileChild returns the stored start command of a child case. If there is none, it files the child in the name of o.By; it
+// refuses a cycle of procedures and too deep a nesting.
 func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (record.Command, error) {
 	key := o.Case + "." + o.Key
 	old, err := s.Reader.Command(ctx, key)
@@ -54,7 +56,8 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	return *c, nil
 }
 
-// fileChild stores the filing of a child in the session's name. One that continues its parent is not checked again.
+// fileChild builds the form of a child case and stores its filing in the session's name. If the intake derives the form from the
+// parent (ChildForm), the form is not validated again.
 func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o procedure.Opening) (*record.Command, error) {
 	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
@@ -153,8 +156,8 @@ func (s *Service) announceEndingChildren(actions []ActionView, children []record
 	}
 }
 
-// countChildren rewords the open waits for a child case as counts, where several children are running. The workflow waits for one after
-// the other, which says nothing about how far they are.
+// rewordChildWaits replaces, in place, the text of each open wait for a child case by a count, if several children are running.
+// The workflow waits for one child after the other, which says nothing about how far they are.
 func (s *Service) countChildren(ctx context.Context, waits []record.Wait) error {
 	for i, w := range waits {
 		if w.Closed != nil || w.What != procedure.WaitChild {
@@ -238,6 +241,7 @@ func splitRefusal(err error) (refused string, fault error) {
 	return cmp.Or(refused, procedure.FullStop(refusal.Message)), nil
 }
 
+// setStateNames fills in StateName of every case in a family. f may be nil.
 func (s *Service) setStateNames(f *record.Family) {
 	if f == nil {
 		return

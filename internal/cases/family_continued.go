@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// RepeatAnswer repeats a parent's answer in a child case, with the checks that its author would meet there. It is idempotent. A refusal is
-// returned as text; err is an internal error.
+// RepeatAnswer gives a parent case's answer again in a child case, with the checks that its author would meet there. It does
+// nothing if the child's intake has no form for it, and is idempotent. A refusal is returned as text; err is an internal error.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return splitRefusal(s.repeatAnswer(ctx, r))
 }

@@ -52,7 +52,7 @@ type Application struct {
 	Parent *procedure.Parent // the case that opens it, if one does
 }
 
-// Start files a case. It repeats the validation that the form showed, and refuses on a blocking finding.
+// Start validates an application, stores it and starts its workflow. It refuses on a blocking finding, and is idempotent.
 func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if in.Preparation != nil {
 		return s.startPrepared(ctx, call, in)
@@ -85,7 +85,8 @@ func (s *Service) fileApplication(ctx context.Context, a Application) (*record.C
 	})
 }
 
-// checkAndStore is one attempt to file an application.
+// checkAndStore validates an application and its attachments, adds the computed fields and stores it. It is one attempt of
+// fileApplication.
 func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Command, error) {
 	if _, err := s.UsableFiles(ctx, a.Files); err != nil {
 		return nil, err
@@ -104,6 +105,7 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 	return s.computeAndStore(ctx, a, check)
 }
 
+// storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start command.
 func (s *Service) storeFiling(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if inherit := s.Intakes[a.Kind].Inherit; inherit != nil {
 		form, err := inherit(ctx, a.Form)
@@ -145,7 +147,8 @@ func (s *Service) storeFiling(ctx context.Context, a Application, check procedur
 	return &stored, nil
 }
 
-// StartStored starts the case of a stored filing.
+// StartStored sends a stored start command to the engine, and deletes the user's draft with the given id. The result is pending
+// if the engine has not confirmed in time.
 func (s *Service) StartStored(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
 	if c.Filing == nil {
 		return nil, ErrKeyReused

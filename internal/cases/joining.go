@@ -86,7 +86,8 @@ func similarity(a, b string) int {
 	return 200 * shared / max(1, len(ours)+len(theirs))
 }
 
-// isFiledBefore is a strict order of cases. A case joins only an earlier one, so no two can wait for each other.
+// isFiledBefore reports whether a was filed before b; the numbers break a tie. A case joins only an earlier one, so no two can
+// wait for each other.
 func isFiledBefore(a, b record.Case) bool {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number)) < 0
 }
@@ -99,6 +100,7 @@ func (s *Service) loadDefinition(ctx context.Context, k record.Case) (*flow.Defi
 	return published.Definition, nil
 }
 
+// classifyCase returns how a case's definition classifies its form: the community, and whether it is urgent or a complaint.
 func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, error) {
 	d, err := s.loadDefinition(ctx, k)
 	if err != nil {
@@ -108,6 +110,8 @@ func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, 
 	return d.Classify(form), err
 }
 
+// checkJoin validates the number of the case to which an answer joins m's case (并案). It refuses a number if the answer joins
+// nothing.
 func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":

@@ -36,6 +36,8 @@ func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, er
 // deskReader is Reader.CaseDesk or Reader.CurrentDesk.
 type deskReader func(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 
+// loadDesk reads a case with its tasks and procedure within the session's scope, and narrows the principal to the posts that see
+// it.
 func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	who := access.From(ctx)
 	desk, err := read(ctx, who.Scope, number)
@@ -54,6 +56,7 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
 }
 
+// loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers.
 func (s *Service) loadForActing(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	m, err := s.loadDesk(ctx, number, read)
 	if err != nil {
@@ -88,7 +91,7 @@ type Loaded struct {
 	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
 }
 
-// withoutSuperseded returns m with the tasks from which actions are computed.
+// withoutSuperseded returns m without the tasks that a later round has repeated: see record.Desk.Superseded.
 func (m Loaded) withoutSuperseded() Loaded {
 	if len(m.superseded) == 0 {
 		return m

@@ -50,7 +50,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	return views, nil
 }
 
-// loadMarkedNotices returns the notices of a case, with a mark on those that no longer stand.
+// loadMarkedNotices returns the notices of a case, after its extension has marked those that are no longer valid.
 func (s *Service) loadMarkedNotices(ctx context.Context, m Loaded) ([]record.Notice, error) {
 	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
 	if mark := s.extension(m.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
@@ -59,7 +59,8 @@ func (s *Service) loadMarkedNotices(ctx context.Context, m Loaded) ([]record.Not
 	return notices, err
 }
 
-// MarkedNotice returns a notice, with a mark if it no longer stands. A notice is public, so no scope applies.
+// MarkedNotice returns a notice, marked by its procedure's extension if it is no longer valid. A notice is public, so no scope
+// applies.
 func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Notice, error) {
 	p, _ := s.Procedure(n.Kind)
 	mark := s.extension(p).MarkNotices
@@ -96,8 +97,8 @@ func (a Action) opinionToRecord(opinion string) string {
 	return opinion
 }
 
-// LogPlacement adds to the event log of a running case that one of its notices was placed in an outside medium. The caller has
-// authorised the actor. The log of a closed case stays as it is.
+// LogPlacement records in the event log of a running case that one of its notices was published in an outside medium. It does
+// nothing for a closed case. The caller has authorised the actor.
 func (s *Service) LogPlacement(ctx context.Context, call idempotency.Call, kase record.Case, by procedure.Actor, text string) error {
 	if !kase.State.Open() {
 		return nil

@@ -45,7 +45,8 @@ type CaseObjection struct {
 	By       string     `json:"by,omitempty" doc:"who has replied"`
 }
 
-// ObjectionWordsOf reads the words of a command. They are empty after the private fields of its case were erased.
+// ObjectionWordsOf returns the text, name and phone stored in the command of an objection or reply. They are empty after the
+// private fields of its case were erased.
 func ObjectionWordsOf(c record.Command) ObjectionWords {
 	var fields map[string]ObjectionWords
 	_ = json.Unmarshal(c.Fields, &fields) // StoreObjection wrote them
@@ -133,6 +134,8 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	return out, nil
 }
 
+// objectionView returns an objection for display. texts includes its text and the reply; names also includes the objector's name
+// and phone.
 func (s *Service) objectionView(ctx context.Context, o Objection, texts, names bool) (CaseObjection, error) {
 	v := CaseObjection{No: o.No, At: o.Raised.At, Upheld: o.Reply.Upheld}
 	if o.Raised.Actor.Role != procedure.Resident {

@@ -72,6 +72,7 @@ func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparatio
 	}), err
 }
 
+// findPreparation returns the preparation with an id, or errNoPreparation. It passes on err, the error of reading list.
 func findPreparation(list []record.Preparation, err error, id string) (record.Preparation, error) {
 	i := slices.IndexFunc(list, func(p record.Preparation) bool { return p.ID == id })
 	if err == nil && i < 0 {
@@ -106,7 +107,7 @@ func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*P
 	return &PreparationView{Preparation: p, KindName: kind.Name, RoleName: p.Role.Title(), Own: p.By == access.From(ctx).User.ID, Attachments: files}, err
 }
 
-// Preparation returns a preparation that the session has written, or that waits for it.
+// Preparation returns a preparation that the user has written, or that waits for the user to submit it.
 func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView, error) {
 	p, err := s.readablePreparation(ctx, id)
 	if err != nil {
@@ -115,7 +116,8 @@ func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView,
 	return s.preparationView(ctx, p)
 }
 
-// PreparationDesk lists the session's preparations, and the tasks that it can prepare.
+// PreparationDesk returns the preparations that the user wrote or can submit, and the tasks for which the user can prepare an
+// answer.
 func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error) {
 	list, err := s.readablePreparations(ctx)
 	if err != nil {
@@ -183,8 +185,8 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	return err
 }
 
-// submitToSigner stores a preparation as waiting for its signer. It also deletes those of the session's units whose tasks are gone, so that
-// their texts are not kept.
+// saveForSigner stores a preparation as waiting for its signer. It also deletes the obsolete preparations of the user's units, so
+// that their texts are not kept.
 func (s *Service) submitToSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	all, err := s.unitPreparations(ctx)
 	if err != nil {
@@ -207,6 +209,7 @@ func (s *Service) submitToSigner(ctx context.Context, p record.Preparation) (*Pr
 	return s.preparationView(ctx, p)
 }
 
+// setPreparer names the author of a preparation in the actor, unless both are the same user.
 func setPreparer(a *procedure.Actor, p record.Preparation) {
 	if p.By != a.User {
 		a.Preparer, a.PreparerName = p.By, p.ByName

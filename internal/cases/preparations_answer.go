@@ -16,8 +16,8 @@ var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_ass
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
-// signerForTask returns the assistant as the holder of a task that it may prepare, or nil. Tasks assigned to a person by name, and tasks
-// that ask for a private field, cannot be prepared.
+// signerForTask returns the user, an assistant, as a principal in the role of the task's holder, or nil if the user may not
+// prepare the task. Tasks assigned to a person by name, and tasks that ask for a private field, cannot be prepared.
 func (m Loaded) signerForTask(t record.Task) *access.Principal {
 	if !t.Unfinished() || t.Holder.User != "" || m.holdsTask(t) || m.asksPrivateField(t) {
 		return nil
@@ -126,7 +126,8 @@ func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task,
 	return form, hidden, err
 }
 
-// PrepareAnswer validates an answer as if the task's holder gave it, and hands it over.
+// PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to
+// submit.
 func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// PreparedFiling is a filing that an assistant hands over.
+// PreparedFiling is a filing that an assistant has written for a signer to submit.
 type PreparedFiling struct {
 	Kind     procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
 	Form     json.RawMessage `json:"form"`
@@ -22,7 +22,8 @@ type PreparedFiling struct {
 	Replaces *PreparationRef `json:"replaces,omitempty" doc:"the session's earlier version of it"`
 }
 
-// Signers returns the session in each post for which it may prepare and that somebody holds today: see access.Principal.AsSigners.
+// Signers returns the user, an assistant, as a principal in each post for which the user may prepare and that is held today: see
+// access.Principal.AsSigners.
 func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	signers := access.From(ctx).AsSigners()
 	if len(signers) == 0 {
@@ -50,7 +51,8 @@ func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starti
 	return starting
 }
 
-// IntakeForCheck is IntakeFor for requests that file nothing. An assistant is checked as the post for which the filing is prepared.
+// IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it accepts an
+// assistant, as the post for which the filing is prepared.
 func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.CanBeStartedBy)
 	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
@@ -76,7 +78,8 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (proced
 	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.CanBeStartedBy)
 }
 
-// PrepareFiling validates a filing as if its signer filed it, and hands it over.
+// PrepareFiling validates an assistant's filing as if the signer filed it, stores it as a preparation for the signer to submit,
+// and deletes the draft.
 func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*PreparationView, error) {
 	intake, who, err := s.signerIntake(ctx, in.Kind)
 	if err != nil {

@@ -52,6 +52,7 @@ func (m Loaded) hiddenFields() ([]string, error) {
 	}), err
 }
 
+// uncomputedFields returns the procedure's computed fields that have no value in the form yet. read returns the form.
 func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
 		return nil, nil
@@ -142,6 +143,7 @@ func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidd
 	return v.withoutFields(hidden)
 }
 
+// withoutFields returns the view without the fields in its form, schema and versions, and without the hashes that cover them.
 func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
@@ -158,6 +160,7 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	return v, err
 }
 
+// versionsWithout returns copies of a form's versions without the fields and without their hashes.
 func versionsWithout(versions []record.FormVersion, fields []string) (_ []record.FormVersion, err error) {
 	versions = slices.Clone(versions)
 	for i := range versions {
@@ -196,7 +199,7 @@ func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string 
 	return e.Files
 }
 
-// withheldFiles returns the ids that withheldEventFiles finds in all events of the case.
+// withheldFiles returns the ids of the attachments of all answers whose stage asks for a hidden field.
 func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) (ids []string, err error) {
 	if len(hidden) == 0 {
 		return nil, nil

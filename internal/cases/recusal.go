@@ -46,6 +46,8 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	return s.withFormerStaff(ctx, number, parties)
 }
 
+// stageRecusal returns who is excluded from a stage: the applicant, the parties to the case, and the users whose work the stage
+// confirms.
 func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
@@ -71,6 +73,8 @@ func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	return parties
 }
 
+// lastAnswered returns the task of a stage that was answered last, not counting added signers. It returns the zero Task if there
+// is none.
 func (m Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
 	for _, t := range m.Tasks {
@@ -134,6 +138,7 @@ func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *p
 	return nil
 }
 
+// checkTaskRecusal returns a refusal if the user must be recused from a task.
 func (m Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
 	return m.checkStageRecusal(m.actorForTask(t), t.Stage, assignedPost(m.Tasks, t).Unit)
 }
@@ -180,6 +185,7 @@ func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error 
 	return nil
 }
 
+// newSeating returns the rules for choosing today's holders of a stage, with its recusals.
 func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
 	stage, _ := m.proc.Stage(name)
 	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.stageRecusal(name),
@@ -231,7 +237,8 @@ func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c pr
 	return nil
 }
 
-// CheckSuccessor applies checkTarget to a task that an administrator hands over (交接). The administrator need not see the case.
+// CheckSuccessor refuses to hand a task over (交接) to a holder who is recused from it or has another task of the same co-signing.
+// The administrator need not see the case.
 func (s *Service) CheckSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// planRecusals replaces, in the timetable of a filing, each holder who would be recused as the applicant by the substitute.
+// planRecusals changes the timetable of a filing in place: it replaces each holder who would be recused as the applicant by the
+// substitute.
 func (s *Service) planRecusals(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
 	p, _ := s.Procedure(kind)
 	unit, today := who.Actor.Unit, s.Clock.Today()

@@ -13,8 +13,8 @@ import (
 // maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
 const maxLeads = 20
 
-// Leads returns the chain of cases with which a case is handled (并案), each without the tasks that ended before the joining. The caller
-// may not see them, and must show nothing about their residents.
+// Leads returns the case to which k is joined (并案), the case to which that one is joined, and so on, each without the tasks that
+// ended before k was joined. The user may not see them, so the caller must show nothing about their residents.
 func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
 	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
 		return nil, nil

@@ -12,7 +12,7 @@ func (s *Service) FilerIn(ctx context.Context, district string, by procedure.Act
 	return procedure.Filer{Actor: by, District: district, Rules: own}, err
 }
 
-// WithDistrictRules returns a procedure with the periods and legal bases that a new case in the district gets.
+// WithDistrictRules returns the procedures with the periods and legal bases that a new case in the district gets.
 func (s *Service) WithDistrictRules(ctx context.Context, district string, list ...procedure.Procedure) ([]procedure.Procedure, error) {
 	own, err := s.Reader.DistrictRules(ctx, district)
 	under := make([]procedure.Procedure, len(list))
@@ -22,6 +22,7 @@ func (s *Service) WithDistrictRules(ctx context.Context, district string, list .
 	return under, err
 }
 
+// applyPinnedRules returns m with the periods and legal bases that were in force when its case was filed.
 func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err error) {
 	if m.proc.Pack == "" {
 		return m, nil

@@ -42,8 +42,8 @@ type Schedule struct {
 	Form  []byte
 }
 
-// Schedule plans a case for the day of its form, or for another unless that is zero. The case's intake must plan days, and the caller must
-// have checked that the session sees the case.
+// Schedule computes all dates of a case from the key date in its form or, unless it is zero, from other. It stores nothing. The
+// case's intake must have PlanDays, and the caller must have checked that the session sees the case.
 func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date) (out Schedule, err error) {
 	if out.Desk, err = s.Reader.CaseDesk(ctx, access.Everything, c.Number); err != nil {
 		return out, err

@@ -28,8 +28,8 @@ type Scheduler struct {
 	Store ScheduleStore
 }
 
-// Run files what is due. It is idempotent, and several processes may run it at once: a case's command has the definition, the period and the
-// unit as its key.
+// Run files the scheduled cases that are due. It is idempotent, and several processes may run it at once: a case's command has
+// the definition, the period and the unit as its key.
 func (s Scheduler) Run(ctx context.Context) error {
 	var failed error
 	for _, p := range s.Cases.Catalog() {
@@ -105,6 +105,7 @@ func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]re
 	return codes
 }
 
+// finalSuccessor follows a unit's merges, and returns the code of the unit that remains.
 func finalSuccessor(units map[string]record.Unit, code string) string {
 	for units[code].MergedInto != "" {
 		code = units[code].MergedInto

@@ -17,7 +17,7 @@ import (
 // compares the tasks with today's posts and sends a command for each difference. It does so after each change that it
 // makes itself, and once a minute for all others.
 
-// Incumbents implements procedure.Staffing.
+// Incumbents returns the people who hold a post on a day. It implements procedure.Staffing.
 func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	return s.People.Incumbents(ctx, h, day)
 }
@@ -49,7 +49,8 @@ func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 	}
 }
 
-// Reseat reconciles every open task with today's posts and parties. It is idempotent.
+// Reseat reassigns the open tasks of all cases according to today's posts and recusals, by sending reseat commands. It is
+// idempotent.
 func (s *Service) Reseat(ctx context.Context) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
@@ -89,7 +90,7 @@ type cachedStaffing struct {
 	people map[procedure.Holder][]procedure.Person
 }
 
-// Incumbents implements procedure.Staffing.
+// Incumbents returns the people who hold a post. The cache ignores day, so use one cachedStaffing for one day only.
 func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	if people, known := c.people[h]; known {
 		return people, nil
@@ -101,6 +102,7 @@ func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day
 	return people, err
 }
 
+// reseatCase sends the reseat commands that bring one case's tasks up to date with today's posts and recusals.
 func (s *Service) reseatCase(ctx context.Context, number string, staffing procedure.Staffing) error {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if err != nil {

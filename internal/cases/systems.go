@@ -14,8 +14,8 @@ import (
 
 // What service accounts may do with cases. Only the server makes these checks.
 
-// CheckSystemUnit returns why a service account in a unit cannot be allowed to start a procedure, or nil. Stages at the applying unit need its
-// posts, so the unit must be of a level at which people start the procedure.
+// CheckSystemUnit returns a refusal unless a service account in a unit can be allowed to start a procedure. Stages at the
+// applying unit need its posts, so the unit must be of a level at which people start the procedure.
 func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	level := unit.Level
 	if level != procedure.Community && level != procedure.Street {
@@ -32,6 +32,7 @@ func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	return nil
 }
 
+// checkSystemStart refuses a service account that is not allowed to start a procedure.
 func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure.Error {
 	switch {
 	case !a.Has(record.ScopeStart):
@@ -58,8 +59,8 @@ func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，撤销它自己发起的办件。")
 }
 
-// startReferenced is Start for a filing with the sender's own number. The number takes the place of the idempotency key, so that a system
-// that has lost its key still files only once.
+// startReferenced files and starts a case for which a service account sends its own reference number. The number takes the place
+// of the idempotency key, so that a system that has lost its key still files only once.
 func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if access.From(ctx).Service == nil {
 		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
@@ -94,6 +95,7 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	return s.StartStored(ctx, *stored, "")
 }
 
+// fileHashes returns the sorted SHA-256 hashes of attachments. It refuses attachments that the user may not use.
 func (s *Service) fileHashes(ctx context.Context, ids []string) (hashes []string, err error) {
 	files, err := s.UsableFiles(ctx, ids)
 	for _, f := range files {

@@ -161,6 +161,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, m.deadlines, cal), Actions: actionViews(visibleActions(m.TaskActions(t), m.who))}, err
 }
 
+// describeTask returns the status sentence of a task. disabled means that all accounts of its holder are disabled.
 func (s *Service) describeTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
 	if t.Unfinished() {
 		p := s.pendingTask(t, cal)

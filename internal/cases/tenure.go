@@ -58,8 +58,8 @@ func (m Loaded) requireHolder(t record.Task) *procedure.Error {
 	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
 }
 
-// withFormerStaff adds, for each party that is known by its unit, the accounts of those whom it has covered since the case was filed.
-// They stay parties when they leave the unit, or when it is merged.
+// withFormerStaff returns the parties, and adds as parties the matching users who have worked in a party's unit since the case
+// was filed. They stay parties when they leave the unit, or when it is merged.
 func (s *Service) withFormerStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
 	all := slices.Clone(parties)
 	staff := map[string][]record.User{}
@@ -83,16 +83,16 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 	return all, nil
 }
 
-// MayReadUpload reports whether the session may still read a file of its own that is in no case. After the loss of a post, that takes
-// one in the same unit that does more than read.
+// MayReadUpload reports whether the user may read an attachment that belongs to no case yet. Only its uploader may. One who has
+// lost a post since must still hold a post in the same unit that is not read-only.
 func MayReadUpload(who *access.Principal, a record.Attachment) bool {
 	tenure := who.Tenure()
 	acts := func(r procedure.Role) bool { return !r.IsReadOnly() }
 	return a.By == who.User.ID && (tenure.KeptAllPostsSince(a.Unit, a.At) || tenure.Holds(a.Unit, acts))
 }
 
-// MayReadDraft reports whether the session may still read a draft of its own. After the loss of a post, that takes one
-// that could send it.
+// MayReadDraft reports whether the user may still read one of their own drafts. A user who has lost a post since saving it must
+// still hold a post that could submit it.
 func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error) {
 	tenure := access.From(ctx).Tenure()
 	if tenure.KeptAllPostsSince(d.Unit, d.Saved) {

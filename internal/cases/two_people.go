@@ -64,8 +64,8 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 	return access.RefuseAlways
 }
 
-// accountNotes returns the warning about ballots still to be entered, and one about steps that passed with accounts which nobody
-// has verified since.
+// accountNotes returns the warnings that one person may control two accounts of a case: those that will enter its ballots, and
+// those that passed a two-person step and have not been verified since.
 func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	notes, err := s.ballotEntryNotes(ctx, m)
 	if err != nil {
@@ -89,8 +89,8 @@ func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, er
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
-// admitsNewAccounts reports whether the step with a title is a joint signing or an approval. A stored case may have marks of new
-// accounts for those, which are not shown.
+// admitsNewAccounts reports whether the two-person step with a title accepts newly created accounts, as a joint signing or an
+// approval does. A stored case may have marks of new accounts for such steps, which are not shown.
 func (m Loaded) admitsNewAccounts(title string) bool {
 	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
 		return t.Title == title && m.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways

@@ -16,7 +16,8 @@ type TypedForm struct {
 	By   procedure.Actor // who would answer
 }
 
-// TypedForm applies what the session has typed to the form in force. It refuses unless the session fills in the open task of a stage.
+// TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses unless the
+// user holds the stage's open task and that task takes a form.
 func (s *Service) TypedForm(ctx context.Context, number, stage string, typed json.RawMessage) (TypedForm, error) {
 	m, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {

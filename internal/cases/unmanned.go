@@ -27,6 +27,7 @@ func (s *Service) holdersOn(ctx context.Context, h procedure.Holder, day string)
 	return slices.DeleteFunc(users, func(u record.User) bool { return !slices.ContainsFunc(u.Posts, holds) }), err
 }
 
+// allDisabled reports whether there are users and all of them are disabled.
 func allDisabled(users []record.User) bool {
 	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
 }

@@ -220,7 +220,8 @@ type ActionResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath sets Where if the command is pending, and reports whether it is.
+// SetPollPath sets Where to the URL of a pending command, under the path prefix commands, and reports whether the command is
+// pending.
 func (r *ActionResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command
@@ -238,7 +239,8 @@ type FilingResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath sets Where if the command is pending, and reports whether it is.
+// SetPollPath sets Where to the URL of a pending command, under the path prefix commands, and reports whether the command is
+// pending.
 func (r *FilingResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command

@@ -53,7 +53,7 @@ func (s *Service) loadWarnings(ctx context.Context, m Loaded, filing record.Fili
 	return warnings, nil
 }
 
-// recheck returns the findings of Intake.Recheck for an open task.
+// recheck validates the stored application again for an open task (Intake.Recheck), and returns the findings.
 func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Findings, error) {
 	recheck := s.Intakes[t.Kind].Recheck
 	if recheck == nil || !t.Unfinished() {
@@ -75,6 +75,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	return err
 }
 
+// lastApplicationCommand returns the id of the command that last wrote the whole application: a correction, or else the filing.
 func (m Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := m.proc.Stage(v.Stage)

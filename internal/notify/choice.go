@@ -89,7 +89,7 @@ func (c Choice) HasAddress(ch Channel) bool {
 	return map[Channel]string{Workplace: c.Workplace, Mail: c.Address, Webhook: c.URL, SMS: c.Phone}[ch] != ""
 }
 
-// Wants reports whether the person has chosen a channel.
+// Wants reports whether the user has chosen a channel. It is always true for InApp.
 func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c.Channels, ch) }
 
 // InDigest reports whether a message reaches the external channels only in the next daily digest: early reminders do, if the user

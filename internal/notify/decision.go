@@ -15,9 +15,11 @@ import (
 // passes the last one, goes into execution or closes, whichever comes first. testdata/news.txt shows what that means for each
 // stage of the built-in procedures and templates.
 
-// decisionSource is the source that those three messages share, so that each recipient gets only the first.
+// decisionSource returns the Message.Source that all messages about a case's decision share, so that each recipient gets only the
+// first.
 func decisionSource(number string) string { return number + ".decision" }
 
+// isReview reports whether a stage with these answers can turn the case down.
 func isReview(options []procedure.Option) bool {
 	return slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Effect == procedure.Stop && o.Answer != procedure.Abandon })
 }
@@ -97,7 +99,8 @@ func (s CaseState) followsAnAnswer(name string) bool {
 	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
 }
 
-// reportStage returns the messages about the first and the last review that a case passes.
+// reportStage returns the messages for a stage that has ended: to the applicant when the case passes its first review, and also
+// to the objectors when it passes the last. During execution it reports a review's result to the complainant.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -176,6 +179,7 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	return s.toObjectors(m), nil
 }
 
+// resultText returns how the case ended, without a final full stop.
 func (s CaseState) resultText() string {
 	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
 }
@@ -192,6 +196,7 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	return []string{t.ActorUser}
 }
 
+// toApplicantAndObjectors returns copies of a message, addressed to the applicant and to each objector.
 func (s CaseState) toApplicantAndObjectors(m Message) []Message {
 	own := m
 	own.Subject = "您的岗位发起"

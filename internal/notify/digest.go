@@ -35,21 +35,24 @@ type DigestInput struct {
 	Operators func(unit string) []Officer
 }
 
+// toHolder returns an empty message addressed to an item's holder, for DigestInput.People.
 func toHolder(i awaited.Item) Message {
 	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task}
 }
 
-// toSuperior addresses an item's superior. It names no task, so that a user who is recused from the task is still notified of the delay.
+// toSuperior returns an empty message addressed to an item's superior. It names no task, so that a user who is recused from the
+// task is still notified of the delay.
 func toSuperior(i awaited.Item) Message {
 	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind}
 }
 
+// toFiler returns an empty message addressed to the applicant of an item's case.
 func (m DigestInput) toFiler(i awaited.Item) Message {
 	c := m.Cases[i.Case]
 	return Message{To: applicantOf(c), FiledAs: c.InitiatorRole, Case: i.Case, Procedure: i.Kind}
 }
 
-// Audience returns the addresses for which People is called.
+// Audience returns the addressed, empty messages with which People will be called, so that their recipients can be loaded first.
 func (m DigestInput) Audience() (list []Message) {
 	for _, i := range m.Items {
 		list = append(list, toHolder(i), toSuperior(i), m.toFiler(i))
@@ -62,7 +65,7 @@ func DailySource(day calendar.Date) string { return "daily." + day.String() }
 
 func (m DigestInput) today() calendar.Date { return calendar.DateOf(m.Now) }
 
-// Monday returns the first day of the week.
+// Monday returns the Monday of the current week.
 func (m DigestInput) Monday() calendar.Date { return mondayOf(m.today()) }
 
 func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday()) + 6) % 7)) }
@@ -81,6 +84,7 @@ type digest struct {
 	lines []Line
 }
 
+// add appends a line to a person's digest. unit is that of the digest's address, if this is its first line.
 func (all digests) add(p Person, unit string, l Line) {
 	if all[p.User] == nil {
 		all[p.User] = &digest{to: procedure.Holder{Unit: unit, User: p.User, UserName: p.Name}}
@@ -89,6 +93,7 @@ func (all digests) add(p Person, unit string, l Line) {
 	all[p.User].lines = append(all[p.User].lines, l)
 }
 
+// messages returns one message of kind k for each recipient, in the order of logins.
 func (all digests) messages(k Kind, source string, at time.Time) (list []Message) {
 	for _, user := range slices.Sorted(maps.Keys(all)) {
 		m := Message{Source: source, Kind: k, At: at, To: all[user].to}
@@ -118,6 +123,7 @@ func (m Message) digestPage() string {
 	return "/cases"
 }
 
+// lineOf returns the digest line for an item, with its urgency as of now.
 func (m DigestInput) lineOf(i awaited.Item) Line {
 	l := Line{
 		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
@@ -207,7 +213,8 @@ func (m DigestInput) weeklyDigests() []Message {
 	return all.messages(Weekly, "weekly."+m.Monday().String(), m.Now)
 }
 
-// superiors returns who hears that an item is late: the people of the post above, or the operators if that would be nobody but its holders.
+// superiors returns the people to notify that an item is late: those of the post above, or the operators if that would be nobody
+// but the item's holders.
 func (m DigestInput) superiors(i awaited.Item) []Person {
 	holders := m.People(toHolder(i))
 	holds := func(p Person) bool {

@@ -111,7 +111,7 @@ func HandoverMessage(source string, t record.Task, user, from string, at time.Ti
 	return m
 }
 
-// MarkOptional adds to the message about a new task that nobody waits for it, if its stage is optional.
+// MarkOptional adds a remark to the message about a new task that the task is optional, if its stage may be.
 func (m *Message) MarkOptional(stage procedure.Stage) {
 	if stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"

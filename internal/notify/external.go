@@ -24,7 +24,7 @@ func ExternalDelivery(m Message, t Tick) Delivery {
 // SenderFunc is a Sender that sends one parcel at a time.
 type SenderFunc func(context.Context, Parcel) error
 
-// Send implements Sender.
+// Send calls the function for each parcel, and returns one error for each.
 func (send SenderFunc) Send(ctx context.Context, parcels []Parcel) (errs []error) {
 	for _, p := range parcels {
 		errs = append(errs, send(ctx, p))
@@ -32,5 +32,5 @@ func (send SenderFunc) Send(ctx context.Context, parcels []Parcel) (errs []error
 	return errs
 }
 
-// Station implements Sender.
+// Station returns "": all parcels form one group.
 func (SenderFunc) Station(Parcel) string { return "" }

@@ -28,7 +28,7 @@ type Officer struct {
 // IncidentSource begins the source of an incident's messages. The incident's id follows.
 const IncidentSource = "incident."
 
-// line returns the incident with what an officer can do about it.
+// line returns the message line for the incident, with what the officer can do about it and on which page.
 func (i OpenIncident) line(o Officer) Line {
 	l := Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text, Does: "打开「运行监控」查看处置办法", Page: "/ops/" + url.PathEscape(i.ID)}
 	if o.Admin {

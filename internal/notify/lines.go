@@ -93,7 +93,7 @@ func (m Message) ListedCases() (numbers []string) {
 	return numbers
 }
 
-// Obsolete reports whether everything that a message is about has ended. ended holds the ids of tasks and incidents.
+// Obsolete reports whether all tasks and incidents that a message is about have ended. ended holds the ids of those that have.
 func (m Message) Obsolete(ended map[string]bool) bool {
 	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0
 }
@@ -134,6 +134,7 @@ func (m Message) summary() string {
 	return strings.Join(parts, "，")
 }
 
+// describeDay returns in Chinese when the line's step is or was due.
 func (l Line) describeDay() string {
 	switch l.Urgency {
 	case Overdue:
@@ -182,6 +183,7 @@ func (l Line) sentence(k Kind) string {
 	return text
 }
 
+// fillLines sets Items, More and Remark from the lines of a message.
 func (f *Fields) fillLines(m Message) {
 	for _, l := range m.Lines {
 		f.Items = append(f.Items, Fields{

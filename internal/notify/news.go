@@ -21,7 +21,7 @@ type CaseState struct {
 	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }
 
-// MayBeNews reports whether News can return a message for an event of a type.
+// MayBeNews reports whether CaseState.News can return a message for an event of a type.
 func MayBeNews(t procedure.EventType) bool {
 	switch t {
 	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed,
@@ -31,7 +31,7 @@ func MayBeNews(t procedure.EventType) bool {
 	return false
 }
 
-// News returns the messages about an event for those who wait for the case.
+// News returns the messages that an event causes for the applicant, the objectors and the holders of lapsed or ended tasks.
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	switch e.Type {
 	case procedure.StageLeft:
@@ -169,6 +169,7 @@ func appendOnce(list []string, s string) []string {
 	return append(list, s)
 }
 
+// lastAnswered returns the task that was answered last among those that match.
 func (s CaseState) lastAnswered(match func(record.Task) bool) (last record.Task, found bool) {
 	for _, t := range s.Tasks {
 		if t.State != record.TaskDone || !match(t) {

@@ -86,10 +86,10 @@ func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 // Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.
 func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }
 
-// Periodic reports whether a kind is a digest: a newer one replaces the last.
+// Periodic reports whether the kind is the daily or the weekly digest. A newer digest replaces the last.
 func (k Kind) Periodic() bool { return k == Daily || k == Weekly }
 
-// Personal reports whether a kind is made for one person, whose deputies get their own.
+// Personal reports whether messages of the kind are made for each person separately, and so are not passed on to deputies.
 func (k Kind) Personal() bool { return k.Periodic() || k == Incident }
 
 // Channel is a way to reach a person.

@@ -78,7 +78,7 @@ func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 // isReachableBy reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
 func (c Choice) isReachableBy(ch Channel) bool { return ch != Workplace || !c.Unknown }
 
-// UnknownAccount says in Chinese what Unknown means.
+// UnknownAccount returns the Chinese message that the workplace app does not know the user's account.
 func (c Choice) UnknownAccount() string {
 	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
 }

@@ -29,7 +29,8 @@ func (k Kind) PerDay() int {
 
 const answeredRemark = "已有答复"
 
-// ForJoined readdresses a resident's message to the resident of a joined case. It reports true only for an answer, while that case is open.
+// ForJoined returns a resident's message readdressed to the resident of the joined case c, and whether to send it: only a message
+// about a reply is sent, and only while c is open.
 func (m Message) ForJoined(c record.Case) (Message, bool) {
 	m.Source, m.Case, m.Seq, m.Title = m.Source+"."+c.Number, c.Number, 0, c.Title
 	m.To.Unit, m.To.UnitName = c.Unit, c.UnitName

@@ -14,7 +14,8 @@ const TryFor = 24 * time.Hour
 // Retries is the retry policy of deliveries.
 var Retries = retry.Policy{Waits: retry.Doubling(10*time.Second, 30*time.Minute), TryFor: TryFor}
 
-// History returns what has happened to a claimed delivery. The claim has already counted the current attempt.
+// History returns the number of failed attempts of a claimed delivery, and when the first began. The claim has already counted
+// the current attempt.
 func (d Delivery) History() retry.History {
 	h := retry.History{Failures: d.Attempts - 1}
 	if d.Began != nil {

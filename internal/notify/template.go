@@ -189,6 +189,7 @@ func badTemplate(part, format string, args ...any) error {
 	return &PartError{part, procedure.Errorf(procedure.Invalid, CodeTemplate, partTitles[part]+format, args...)}
 }
 
+// parsePart parses the subject or the text of a template, and refuses one that is empty, too long or uses forbidden actions.
 func parsePart(part, source string) (*template.Template, error) {
 	if strings.TrimSpace(source) == "" {
 		return nil, badTemplate(part, "没有写。")
@@ -264,10 +265,12 @@ func checkNode(n parse.Node) error {
 	return nil
 }
 
+// checkBranch applies checkPipe and checkNode to the condition and both bodies of an if, with or range.
 func checkBranch(b parse.BranchNode) error {
 	return cmp.Or(checkPipe(b.Pipe), checkNode(b.List), checkNode(b.ElseList))
 }
 
+// checkPipe refuses a template pipeline that declares variables, or uses anything but fields, constants and allowedFunctions.
 func checkPipe(p *parse.PipeNode) error {
 	if len(p.Decl) > 0 {
 		return fmt.Errorf("不能定义变量")
@@ -292,7 +295,8 @@ func checkPipe(p *parse.PipeNode) error {
 	return nil
 }
 
-// Write renders the template. The result is plain text, which each channel escapes as it needs.
+// Render fills the template with f, and returns the subject, the text and the text for an SMS. They are plain text, which each
+// channel escapes as it needs.
 func (w Words) Write(f Fields) (Letter, error) {
 	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
@@ -313,6 +317,7 @@ func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsControl(r) || r == 0x2028 || r == 0x2029 }), " ")
 }
 
+// truncate shortens s to at most most characters, the last of which is then an ellipsis.
 func truncate(s string, most int) string {
 	if r := []rune(s); len(r) > most {
 		return string(r[:most-1]) + "…"

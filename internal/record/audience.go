@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Audience is everybody who may see one of some cases, and possibly more: it ignores the limits of delegations. It spares the query for
-// scopes that certainly see none of them.
+// Audience lists the unit paths and holders that may see one of a set of cases. It may list too many, because it ignores the
+// limits of delegations. It saves a query for scopes that certainly see none of the cases.
 type Audience struct {
 	Paths   map[string]bool
 	Holders map[procedure.Holder]bool // with a unit and a role, or with a user alone

@@ -60,7 +60,7 @@ type CommandEnd struct {
 	Kept    string
 }
 
-// Refused returns the outcome of a command that its case refused.
+// Refused returns the CommandEnd to store for a command that was refused with e.
 func Refused(e *procedure.Error) CommandEnd {
 	return CommandEnd{State: CommandRefused, Refusal: e.Kind, Code: e.Code, Reason: procedure.FullStop(e.Message), Kept: e.Kept}
 }

@@ -20,7 +20,7 @@ type Contact struct {
 // ContactChange is a partial update of a Contact. Nil fields are not written.
 type ContactChange struct{ Phone, Mail, Workplace *string }
 
-// Change returns the update that writes the fields which are not empty.
+// Change returns a ContactChange that writes the contact's non-empty fields.
 func (c Contact) Change() ContactChange {
 	given := func(text string) *string {
 		if text == "" {

@@ -46,7 +46,7 @@ type Control struct {
 	Anchor       string // path of the area of which the holder is one of the first officers; the control does not count there
 }
 
-// Recent reports whether a moment lies between the change and the end of ControlDays.
+// Recent reports whether a moment lies between the change to the account and ControlDays after its holder set a password.
 func (c Control) Recent(at time.Time) bool {
 	return !at.Before(c.At) && (c.Claimed.IsZero() || at.Before(c.Claimed.AddDate(0, 0, ControlDays)))
 }
@@ -56,7 +56,7 @@ func (c Control) Holds(at time.Time) bool {
 	return c.Recent(at) && (c.Cleared.IsZero() || at.Before(c.Cleared))
 }
 
-// Sentence says who did what when, without a full stop.
+// Sentence returns a Chinese sentence, without a full stop, that says who changed the account, how and when.
 func (c Control) Sentence() string {
 	return c.Name + "的账号由" + c.ByName + "于 " + calendar.DateOf(c.At).Long() + c.Kind.Title()
 }
@@ -90,8 +90,8 @@ func WithChecked(ctx context.Context, acts []Act) context.Context {
 	return context.WithValue(ctx, checkedKey{}, acts)
 }
 
-// CheckSecond is called by a store, inside its transaction, when a write makes the caller the second person after first. It returns
-// *UncheckedError unless the server has checked that pair. Without WithChecked it accepts all.
+// CheckSecond returns *UncheckedError unless the server has checked that the caller and the user of first are two people: see
+// WithChecked. A store calls it inside the transaction that completes a two-person step. Without WithChecked it returns nil.
 func CheckSecond(ctx context.Context, first Act) error {
 	checked, guarded := ctx.Value(checkedKey{}).([]Act)
 	if !guarded || slices.ContainsFunc(checked, func(a Act) bool { return a.User == first.User && a.At.Equal(first.At) }) {

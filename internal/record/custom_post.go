@@ -32,7 +32,7 @@ func (c CustomPost) Roles() []procedure.Role {
 	return c.Duties
 }
 
-// Appoint returns the rows of an appointment with the user, unit and term of p.
+// Appoint returns one Post for each role of the custom post, with the user, unit and term of p. It stores nothing.
 func (c CustomPost) Appoint(p Post) []Post {
 	var rows []Post
 	for _, role := range c.Roles() {
@@ -50,7 +50,7 @@ func (p Post) Title() string {
 	return p.Role.Title()
 }
 
-// CustomTitle returns the value of procedure.Actor.Post for somebody who acts in the post.
+// CustomTitle returns the title of the custom post, or "" for a built-in role. It is the value of procedure.Actor.Post.
 func (p Post) CustomTitle() string {
 	if p.Custom == "" {
 		return ""

@@ -25,7 +25,7 @@ type DueFilter struct {
 	Last   string    // the last day shown
 	Unit   string    // held by this unit or one below it
 	Holder string    // held by this unit itself
-	Column string    // of a page: a day, or a column that is none
+	Column string    // the column to list: a civil day, or one of the Due constants
 	After  string    // cursor
 	Limit  int
 }

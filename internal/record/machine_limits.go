@@ -12,7 +12,7 @@ const (
 	ManyInputs = 2_500
 )
 
-// Long reports whether a run is near a limit of the engine. Rebuilding the case gives it a new one.
+// Long reports whether a running workflow's history is near a limit of the engine. Rebuilding the case starts a new history.
 func (in Inside) Long() bool {
 	return in.Running() && (in.Events >= LongRunEvents || in.Bytes >= LongRunBytes)
 }

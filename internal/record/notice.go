@@ -11,13 +11,13 @@ import (
 // Notice is a published text (公告): of a case, or that a list was imported. Days are civil days, inclusive.
 type Notice struct {
 	ID         string    `json:"id"`
-	Case       string    `json:"case"` // empty: of an imported list
+	Case       string    `json:"case"` // empty if the notice announces an imported list
 	District   string    `json:"district"`
 	Title      string    `json:"title"`
 	Text       string    `json:"text"`
 	From       time.Time `json:"from"`
 	Signed     string    `json:"signed,omitempty"`      // who published it; empty: the district
-	Version    string    `json:"version,omitempty"`     // of the district's list that it announces
+	Version    string    `json:"version,omitempty"`     // the version of the district's list that it announces
 	ReplacedBy string    `json:"replaced_by,omitempty"` // the version of the list that came after it
 	Until      string    `json:"until,omitempty"`       // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"`  // last day on which one may object; empty: nobody is asked to

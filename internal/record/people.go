@@ -67,7 +67,7 @@ func (u User) Title() string {
 	return u.Name + "（" + u.Qualifier + "）"
 }
 
-// TitleInUnit is Title for places that name the user's unit anyway.
+// TitleInUnit returns the user's name for texts that name the unit anyway. It is qualified only if the same unit has a namesake.
 func (u User) TitleInUnit() string {
 	if u.SharesUnit {
 		return u.Title()
@@ -80,7 +80,7 @@ type Factor struct {
 	Secret     string    // empty: there is none
 	Prepared   string    // a new secret, which takes effect when the user enters one of its codes
 	Lost       bool      // a secret exists, but the installation's key cannot decrypt it
-	Since      time.Time // of the one in use
+	Since      time.Time // when Secret took effect
 	Recoveries int       // how many recovery codes are left
 }
 

@@ -82,7 +82,7 @@ type Wait struct {
 	Wait    string          `json:"wait"`
 	What    string          `json:"what,omitempty"` // code of what it is for
 	For     string          `json:"for"`
-	Court   string          `json:"court"`
+	Court   string          `json:"court"`             // who is responsible for ending the wait, or procedure.Time
 	Outside bool            `json:"outside,omitempty"` // outside anybody's control: it is not a delay
 	Basis   procedure.Basis `json:"basis"`
 	Since   time.Time       `json:"since"`

@@ -77,7 +77,7 @@ func (d Drift) Text() string {
 		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏或者解不开", Unrecorded: "记录里没有", Long: "引擎里的历史过长"}[d]
 }
 
-// Running reports whether the workflow is open. One that is paused is.
+// Running reports whether the workflow is running or paused.
 func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
 
 // ForWorkflow returns the command as it is sent to the workflow, without the corrected title, which the store adds to the record.
@@ -113,7 +113,8 @@ type PastCall struct {
 	Calendars []*calendar.Calendar
 }
 
-// Subject returns the subject of the next task, where a workflow puts the reason why an activity failed. It is never empty.
+// Subject returns the subject of the first task opened after the call, where a workflow puts the reason why an activity failed.
+// Without one it returns a general reason.
 func (c PastCall) Subject() string {
 	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
 		return o.Subject

@@ -49,7 +49,7 @@ func (a ServiceAccount) Has(scopes ...string) bool {
 	return slices.ContainsFunc(scopes, func(s string) bool { return slices.Contains(a.Scopes, s) })
 }
 
-// CanAnswer reports whether the account can answer its tasks.
+// CanAnswer reports whether the account is enabled and may answer its tasks.
 func (a ServiceAccount) CanAnswer() bool { return !a.Disabled && a.Has(ScopeAnswer) }
 
 // Area returns the path of the subtree whose administrators look after the account.

@@ -48,7 +48,8 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	return snapshot
 }
 
-// clockSnapshot returns the clock as permission checks read it. held means that the procedure itself pauses it.
+// clockSnapshot returns the deadline as permission checks read it. held means that a stage of the procedure pauses it, not a
+// user.
 func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 	return procedure.ClockSnapshot{
 		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,
@@ -66,6 +67,8 @@ func (t Task) Paid() bool {
 	return t.State == TaskDone && t.Added == "" && slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Pays && o.Answer == t.Answer })
 }
 
+// taskSnapshots returns the case's tasks as permission checks read them, each with its round's order, its running clock and its
+// return targets.
 func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.ClockSnapshot) []procedure.TaskSnapshot {
 	type round struct {
 		stage, lane string
@@ -103,6 +106,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 	return turns
 }
 
+// taskSnapshot returns the task as permission checks read it. round is the order in which its round began within the case.
 func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSnapshot {
 	stage, _ := of.Stage(t.Stage)
 	stage.Sign = t.Sign

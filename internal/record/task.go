@@ -100,8 +100,8 @@ type Handed struct {
 	Text string           `json:"text"`
 }
 
-// Asks returns what the holder is asked to do, as it completes «现在等 …». An extra signer and a helper give an
-// opinion; they do not decide.
+// Asks returns what the holder is asked to do, in words that complete «现在等 …». An added signer and a helper give an opinion; they
+// do not decide.
 func (t Task) Asks() string {
 	if t.Added != "" || t.Owner != nil {
 		return procedure.AsksOpinion

@@ -42,8 +42,8 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-// SignedBySuccessor returns a signature with the successor in the place of a merged unit. An election committee is chosen by the merged
-// community, and does not become its successor's.
+// SignedBySuccessor returns a notice's signature with the name of a merged unit replaced by that of its successor. An election
+// committee's signature stays: it was chosen by the merged community, and does not become the successor's.
 func SignedBySuccessor(signed string, units []Unit) string {
 	var issuer Unit
 	short := func(u Unit) string { return strings.TrimSuffix(u.Name, streetSuffix) }
@@ -59,8 +59,8 @@ func SignedBySuccessor(signed string, units []Unit) string {
 	return signed
 }
 
-// Sentence returns what an event says, and its icon. An answer names the unit as it was called at that moment: the workflow knows only
-// the name of the day on which the task opened.
+// Sentence returns the Chinese sentence that describes an event, and its icon. An answer names the unit as it was called at that
+// moment: the workflow knows only the name of the day on which the task opened.
 func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	var a procedure.Answered
 	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
@@ -72,7 +72,8 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	return e.Text()
 }
 
-// UpdateName returns the name that the unit had at a moment if the recorded one is an earlier name of it, and otherwise the recorded one.
+// UpdateName returns the unit's name at a moment if recorded is a name that the unit had given up by then, and otherwise
+// recorded. It changes nothing.
 func (u Unit) UpdateName(recorded string, at time.Time) string {
 	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
 		return u.NameAt(at)

@@ -23,7 +23,7 @@ func TreeOf(units []Unit) Tree {
 // Successor returns the code of the unit into which a unit was merged, or its own.
 func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
-// Successors returns the codes with that of its successor in the place of each merged unit, each once.
+// Successors returns the distinct codes, with each merged unit replaced by its successor.
 func (t Tree) Successors(codes []string) (present []string) {
 	for _, code := range codes {
 		if code = t.Successor(code); !slices.Contains(present, code) {
@@ -33,8 +33,8 @@ func (t Tree) Successors(codes []string) (present []string) {
 	return present
 }
 
-// Qualify tells namesakes within a district apart: by the name of the parent, or by the code where that is not enough.
-// Other units get their plain name. A merged unit keeps the name that it had.
+// Qualify changes the names of namesakes within a district, in place, so that they differ: it adds the parent's name, or the code
+// where that is not enough. Other units get their plain name. A merged unit keeps the name that it had.
 func (t Tree) Qualify() {
 	type name struct{ district, text string }
 	long := func(u Unit) string {

@@ -59,7 +59,7 @@ type deadline struct {
 	Basis  string `doc:"依据" help:"期限的依据"`
 }
 
-// Approval returns the kind of the approval form. detail reads a case as the session may see it.
+// Approval returns the document kind of the approval form (审批表). detail reads a case as the session may see it.
 func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) document.Kind {
 	return document.Define(document.Spec[approval]{
 		Key: "approval", Title: "审批表", Template: approvalTemplate, Sample: sampleApproval(),
@@ -82,12 +82,14 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 	})
 }
 
+// staysWithinOneUnit reports whether all stages of a procedure are held in the unit that files the case.
 func staysWithinOneUnit(p procedure.Procedure) bool {
 	return !slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where != procedure.AtInitiator })
 }
 
 func isFiledByResident(c record.Case) bool { return c.InitiatorRole == procedure.ResidentOf("").Role }
 
+// formName returns the title of a case's approval form.
 func formName(c record.Case) string {
 	if isFiledByResident(c) {
 		return c.KindName + "办理单"
@@ -101,6 +103,7 @@ func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
+// newApproval returns the template data of a case's approval form.
 func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 	const titleLength = 30
 	c := d.Case

@@ -50,6 +50,7 @@ type schema struct {
 // properties are the fields of an object in the order of the schema.
 type properties []schema
 
+// UnmarshalJSON decodes the members of a JSON object in their order.
 func (p *properties) UnmarshalJSON(data []byte) error {
 	d := json.NewDecoder(bytes.NewReader(data))
 	_, err := d.Token()
@@ -102,6 +103,7 @@ func decodeJSON(raw json.RawMessage) (value any) {
 	return value
 }
 
+// formatFields returns a line for each filled field of a form, and for each row of a table.
 func (f formFormatter) formatFields(raw json.RawMessage) (all []line) {
 	values, _ := decodeJSON(raw).(map[string]any)
 	for _, s := range f.fields {
@@ -167,6 +169,7 @@ func (f formFormatter) listCorrections(versions []record.FormVersion) (all []cor
 	return all
 }
 
+// rowsNotIn returns the rows of table that other lacks. Both are decoded JSON arrays.
 func rowsNotIn(table, other any) []any {
 	rows, _ := table.([]any)
 	others, _ := other.([]any)
@@ -177,6 +180,7 @@ func rowsNotIn(table, other any) []any {
 	return slices.DeleteFunc(slices.Clone(rows), func(row any) bool { return known[fmt.Sprint(row)] })
 }
 
+// withDefault returns value or, if it is nil, the schema's default.
 func withDefault(s schema, value any) any {
 	if value == nil {
 		return decodeJSON(s.Default)

@@ -34,7 +34,7 @@ type LetterText struct {
 // Filings reads every version of a case's form, with its private fields.
 type Filings func(ctx context.Context, number string) (record.Filing, error)
 
-// Letters returns the kind of the documents that definitions issue.
+// Letters returns the document kind of the letters that defined procedures issue.
 func Letters(filings Filings) document.Kind {
 	return document.Define(document.Spec[LetterText]{
 		Key: "letter", Title: "决定书、告知书、批复", Template: letterTemplate, OnePage: true,
@@ -209,6 +209,7 @@ func decisiveAnswers(c document.Case, stage string, before int64) (ended []answe
 	return ended
 }
 
+// joinOpinions returns the distinct opinions of the answers, one a line, or （无）.
 func joinOpinions(answers []answer) string {
 	var opinions []string
 	for _, a := range answers {

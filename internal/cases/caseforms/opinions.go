@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// opinionRows lists the tasks that have ended, by stage and round in the order in which these began.
+// opinionRows returns a row of the approval form for each task that has ended, by stage and round in the order in which these
+// began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) })
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
@@ -84,7 +85,8 @@ func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// tallyStages sums up the last round of each stage that asks three or more, or in which consulted units differ.
+// tallyStages returns a sentence that counts the answers of each stage with three or more holders, or in which consulted units
+// differ. Only each unit's last round counts.
 func tallyStages(tasks []cases.TaskView) (all []string) {
 	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
 		// A unit that was asked again counts once.

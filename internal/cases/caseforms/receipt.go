@@ -23,7 +23,7 @@ type receipt struct {
 	Hash      string `doc:"记录摘要" help:"那一条记录的摘要，用来核验"`
 }
 
-// Receipt returns the kind of the receipt with which a community refuses work (拒绝回执).
+// Receipt returns the document kind of the receipt with which a community refuses work (拒绝回执).
 func Receipt() document.Kind {
 	return document.Define(document.Spec[receipt]{
 		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, OnePage: true, List: listReceipts,

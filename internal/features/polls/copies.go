@@ -17,7 +17,7 @@ const copySuffix = ".txt"
 
 func copyName(number string) string { return url.PathEscape(number) + copySuffix }
 
-// Numbers implements ballot.Copies.
+// Numbers returns the sorted numbers of the polls that have a checkpoint file in any folder.
 func (c copies) Numbers() ([]string, error) {
 	var numbers []string
 	for _, folder := range c {
@@ -37,7 +37,7 @@ func (c copies) Numbers() ([]string, error) {
 	return slices.Compact(numbers), nil
 }
 
-// Read implements ballot.Copies.
+// Read returns a poll's signed checkpoint from each folder that has one.
 func (c copies) Read(number string) ([]string, error) {
 	var notes []string
 	for _, folder := range c {
@@ -52,7 +52,7 @@ func (c copies) Read(number string) ([]string, error) {
 	return notes, nil
 }
 
-// Write implements ballot.Copies. It writes to all folders, even if one fails.
+// Write replaces a poll's signed checkpoint in all folders, even if one fails.
 func (c copies) Write(number, note string) error {
 	var errs []error
 	for _, folder := range c {

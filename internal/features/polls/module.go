@@ -46,7 +46,7 @@ type Deps struct {
 	Witnesses []ballot.Witness
 }
 
-// New builds the module, and what intakes read of its tables. It calls none of the dependencies.
+// New returns the polls module, and the reader with which intakes look up earlier votes. It calls none of the dependencies.
 func New(d Deps) (module.Module, polling.Votes) {
 	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
@@ -93,12 +93,12 @@ func New(d Deps) (module.Module, polling.Votes) {
 // secrets derives the secrets of a poll from the key of its case.
 type secrets struct{ store *stores.Store }
 
-// Of implements ballot.Secrets.
+// Of returns the secret of a poll, which is derived from the key of its case.
 func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
 	return s.OfRoll(ctx, number, "")
 }
 
-// OfRoll implements ballot.Secrets.
+// OfRoll returns the secret of the voting codes for the poll's roll with a fingerprint.
 func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot.Secret, error) {
 	secret, err := s.store.CaseKey(ctx, number, fingerprint)
 	return ballot.Secret(secret), err

@@ -89,7 +89,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	return m, nil
 }
 
-// Station implements notify.Sender: there is one server.
+// Station returns the same key for all parcels, because there is one SMTP server.
 func (*Mail) Station(notify.Parcel) string { return "smtp" }
 
 // session is a connection to the server. It is made when a mail needs it, and made anew after the server has ended it, as it may do at
@@ -99,6 +99,7 @@ type session struct {
 	client *mail.Client // nil: none
 }
 
+// open connects to the SMTP server, unless the session is connected.
 func (l *session) open(ctx context.Context) error {
 	if l.client != nil {
 		return nil
@@ -121,7 +122,8 @@ func (l *session) disconnect() {
 	}
 }
 
-// Send implements notify.Sender: all mails over one connection, as long as the server keeps it.
+// Send sends the parcels as mails over one connection, and returns one error for each. After a failure of the server it postpones
+// the rest.
 func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	l := &session{mail: m}

@@ -61,7 +61,7 @@ func mailReason(err error) (reason, advice string) {
 	return "邮件服务器连接不上", address
 }
 
-// Try connects and signs in as sending does, and sends nothing.
+// Try tests the settings: it connects to the SMTP server and signs in, and sends nothing.
 func (m *Mail) Try(ctx context.Context) error {
 	l := &session{mail: m}
 	defer l.disconnect()

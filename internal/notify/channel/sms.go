@@ -30,10 +30,10 @@ type smsLine struct {
 	Text  string    `json:"text"`
 }
 
-// Station implements notify.Sender: there is one file.
+// Station returns the same key for all parcels, because there is one file.
 func (*FileSMS) Station(notify.Parcel) string { return "file" }
 
-// Send implements notify.Sender: the messages are durable when it returns.
+// Send appends a line for each parcel to the file and syncs it. It returns the same error, or nil, for all parcels.
 func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	text, err := encodeSMSLines(parcels, s.now())
 	if err != nil {

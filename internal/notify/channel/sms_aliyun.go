@@ -62,6 +62,7 @@ var aliyunRefusals = map[string]refusal{
 	"Throttling.Api":   {thisMoment, "请求太快"},
 }
 
+// newRequest returns the signed request that sends a parcel to a mobile number with its approved template.
 func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
 	brief := p.Brief()
 	variables, err := json.Marshal(brief.Variables)
@@ -79,6 +80,7 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 	return r, nil
 }
 
+// parseResponse returns the code in a response, and whether it says that the message was accepted.
 func (aliyun) parseResponse(body []byte) (code string, accepted bool) {
 	var said struct{ Code string }
 	_ = json.Unmarshal(body, &said) // without a code the caller goes by the status

@@ -130,10 +130,11 @@ func (s *CloudSMS) Try(ctx context.Context) error {
 	return answer.Body.Close()
 }
 
-// Station implements notify.Sender: there is one account.
+// Station returns the same key for all parcels, because there is one account.
 func (*CloudSMS) Station(notify.Parcel) string { return "cloud" }
 
-// Send implements notify.Sender. It starts no request that the context might cut short.
+// Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the parcels whose
+// requests the context might cut short.
 func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var rest error
@@ -153,7 +154,8 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 // providerCode matches an error code that is safe to show. The response's text is never shown, because 阿里云 repeats the request in it.
 var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
-// send returns the outcome of one message, and that of the rest of the batch if it is not to be tried.
+// sendOne sends one SMS, and returns its error as own. If the rest of the batch is not to be tried, rest is the error for those
+// parcels.
 func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {
@@ -203,7 +205,8 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 	return own, nil
 }
 
-// unknownOutcome returns the errors of send for a request that may or may not have been accepted.
+// unknownOutcome returns the results of sendOne for a request that may or may not have been accepted: it is not repeated, and the
+// rest is postponed.
 func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
 }

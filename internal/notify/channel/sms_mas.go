@@ -29,6 +29,7 @@ func masMAC(c CloudSMSConfig, mobile, content string) string {
 	return hex.EncodeToString(d[:])
 }
 
+// newRequest returns the signed request that sends a parcel's fixed text to a mobile number.
 func (m mas) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
 	content := p.Brief().Text()
 	body, err := json.Marshal(map[string]string{
@@ -44,6 +45,7 @@ func (m mas) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*h
 	return r, err
 }
 
+// parseResponse returns the code in a response, and whether it says that the message was accepted.
 func (mas) parseResponse(body []byte) (code string, accepted bool) {
 	var said struct {
 		Code string `json:"rspcod"`

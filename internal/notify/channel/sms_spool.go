@@ -22,10 +22,10 @@ type SpoolSMS struct {
 // NewSpoolSMS makes a channel that writes into an existing folder.
 func NewSpoolSMS(dir string, now func() time.Time) *SpoolSMS { return &SpoolSMS{dir, now} }
 
-// Station implements notify.Sender: there is one folder.
+// Station returns the same key for all parcels, because there is one folder.
 func (*SpoolSMS) Station(notify.Parcel) string { return "folder" }
 
-// Send implements notify.Sender: the messages are durable when it returns.
+// Send writes the parcels to one new file and syncs it. It returns the same error, or nil, for all parcels.
 func (s *SpoolSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	now := s.now()
 	text, err := encodeSMSLines(parcels, now)
@@ -35,6 +35,7 @@ func (s *SpoolSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	return slices.Repeat([]error{err}, len(parcels))
 }
 
+// write creates a .jsonl file with text in the folder, atomically and durably.
 func (s *SpoolSMS) write(text []byte, now time.Time) error {
 	f, err := os.CreateTemp(s.dir, "."+now.UTC().Format("20060102T150405.000000Z")+"-*")
 	switch {

@@ -50,6 +50,7 @@ func NewWebhook(a Allowed, now func() time.Time) *Webhook {
 	return &Webhook{allowed: a, client: a.Client(), now: now, wait: wait}
 }
 
+// wait sleeps for d, or until ctx ends.
 func wait(ctx context.Context, d time.Duration) {
 	select {
 	case <-time.After(d):
@@ -57,11 +58,11 @@ func wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-// Station implements notify.Sender: one robot.
+// Station returns the URL of the parcel's robot.
 func (w *Webhook) Station(p notify.Parcel) string { return p.Choice.URL }
 
-// Send implements notify.Sender. After a robot did not answer, it is not asked again in this batch. The robot's pause follows
-// the last message too: batches run one after the other, in whichever worker.
+// Send posts each parcel to its robot, and returns one error for each. After a transient failure it postpones the rest. It pauses
+// after the last message too, because batches run one after the other, in whichever worker.
 func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var down error
@@ -79,6 +80,7 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
+// post sends one parcel to its robot. It returns a retry.PermanentError if the URL is not allowed or a retry cannot help.
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
 		return &retry.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
@@ -116,6 +118,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	return checkRobotResponse(p.Choice.Form, text)
 }
 
+// newRequest returns the request for a parcel in its robot's format, signed as that format requires.
 func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (*http.Request, error) {
 	now := w.now()
 	secret := p.Choice.Secret

@@ -63,6 +63,7 @@ func refuseWithoutRole(roles []procedure.Role) error {
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }
 
+// loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
 func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	if err == nil && !m.isOrganiser {
@@ -71,6 +72,7 @@ func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPo
 	return m, err
 }
 
+// loadForBallotEntry loads a poll, and refuses a caller who may not enter its paper ballots.
 func (h *Handlers) loadForEntry(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	if err == nil && !m.canEnter {
@@ -122,8 +124,8 @@ var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期�
 
 func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
 
-// CheckAttachmentAccess returns an error unless the session may read the files attached to a vote's ballots. A photo of a
-// ballot shows the choice, so while results are hidden only its uploader reads it.
+// CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo of a ballot
+// shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess exempts the uploader.
 func (h *Handlers) CheckAttachmentAccess(ctx context.Context, number string) error {
 	m, err := h.loadForRollAccess(ctx, number)
 	if err == nil && hidesChoices(m.poll) {
@@ -132,7 +134,7 @@ func (h *Handlers) CheckAttachmentAccess(ctx context.Context, number string) err
 	return err
 }
 
-// isRunning reports whether the ballots of a poll may still change.
+// isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
 func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
 // hidesChoices reports whether all choices are secret now. In a poll with hidden results they are until the close, and for ever if

@@ -14,6 +14,7 @@ import (
 
 const ballotsSuffix = "/ballots"
 
+// formatBallotNumber splits a ballot's list number into groups of four characters.
 func formatBallotNumber(number string) string {
 	var groups []string
 	for group := range slices.Chunk([]byte(number), 4) {
@@ -22,7 +23,8 @@ func formatBallotNumber(number string) string {
 	return strings.Join(groups, " ")
 }
 
-// buildBallotsPage has the two lists of a vote: each choice with the numbers under which it was cast, and who has voted.
+// ballotsPage is the data of the page with the two lists of a vote: each choice with the numbers under which it was cast, and who
+// has voted.
 type ballotsPage struct {
 	Poll   ballot.Poll
 	Back   string
@@ -71,4 +73,5 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	return page, nil
 }
 
+// hasBallotList reports whether a vote publishes its list of ballots: it is sealed and counted.
 func hasBallotList(p ballot.Poll) bool { return p.Sealed && isExportable(p) }

@@ -74,6 +74,7 @@ func resultBars(v rules.Verdict) []ResultBar {
 	return bars
 }
 
+// newBar returns the result chart of one measure, heads or area, with the thresholds of its deciding tests.
 func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	t := v.Totals
 	b := ResultBar{Name: measureTitle(t.Counting, m)}

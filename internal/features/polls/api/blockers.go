@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// findBlockers checks the precondition of each answer of a task, as the workflow will.
+// findBlockers returns the answers of a task whose precondition is not met, each with the reason. The workflow makes the same
+// check.
 func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)

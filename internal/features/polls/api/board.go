@@ -124,6 +124,7 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	return err
 }
 
+// fill sets the size of the roll, the weight of the cast ballots and their percentages. It leaves Ballots unchanged.
 func (t *Turnout) fill(p ballot.Poll, totals rules.Totals) {
 	t.Voters, t.All = p.Voters, p.All
 	for _, w := range []rules.Weight{totals.Yes, totals.No, totals.Abstain} {
@@ -135,6 +136,7 @@ func (t *Turnout) fill(p ballot.Poll, totals rules.Totals) {
 	}
 }
 
+// lastCheckpoint returns a poll's newest checkpoint, or nil if it has none.
 func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.Checkpoint, error) {
 	list, err := h.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil || len(list) == 0 {
@@ -220,6 +222,7 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	return append(large, sumCells(small))
 }
 
+// sumCells adds up the turnout of several buildings in one cell, which is named after all of them.
 func sumCells(cells []ballot.Cell) ballot.Cell {
 	sum := cells[0]
 	names := []string{sum.Building}

@@ -30,7 +30,8 @@ type daysInput struct {
 // maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
 const maxDaysAhead = 366
 
-// previewVotingDays returns the days that the notice would name today, or nil if they are fixed. p comes from withVotingWindow.
+// previewVotingDays returns the voting days that a notice published today would name, or nil if they cannot be chosen any more. p
+// comes from withVotingWindow.
 func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
 	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil

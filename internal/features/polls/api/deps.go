@@ -53,7 +53,7 @@ type Store interface {
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)
 	// AnnouncedPolls returns the polls whose days are announced, and which have not opened.
 	AnnouncedPolls(ctx context.Context) ([]string, error)
-	// Papers returns the attachments and officials of each version of a voter's ballot, by version number.
+	// Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.
 	Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error)
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or
 	// extends the one that ended at the voter number after.
@@ -93,7 +93,7 @@ type Reader interface {
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 
-// Messages adds messages to the outbox. Tell is idempotent by source and holder.
+// Messages adds messages to the outbox. QueueMessages is idempotent by source and holder.
 type Messages interface {
 	QueueMessages(ctx context.Context, list []notify.Message) error
 }

@@ -40,6 +40,7 @@ type canvassersInput struct {
 
 const maxSearchedSheets = 2000
 
+// doorPage returns the console path of the page for a poll's door ballots.
 func doorPage(number string) string { return "/polls/" + url.PathEscape(number) + "/door" }
 
 // Door returns the possible witnesses, and the door ballots that wait for the caller.
@@ -115,6 +116,7 @@ func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]recor
 	return witnesses, nil
 }
 
+// holdsPost reports whether a user holds a confirmed post today that satisfies match.
 func (h *Handlers) holdsPost(u record.User, match func(record.Post) bool) bool {
 	today := h.Clock.Today()
 	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {

@@ -86,7 +86,8 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 	return rest.Answer(out), nil
 }
 
-// enterSheet stores an entry of a paper or door ballot. A second entry must be another person's than the first.
+// enterSheet stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second entry by
+// the person who made the first. The receipt is nil until both entries agree.
 func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
 	err = h.Access.WithTwoPeople(ctx, access.Step{Title: "录入表决票", Case: c.Number, Unit: m.poll.Unit}, func(ctx context.Context) (err error) {
 		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
@@ -112,6 +113,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ba
 	return rest.Answer(redactSheet(sheet, m.actor.User, true)), nil
 }
 
+// attachmentIDs returns files, followed by the signed list's id if there is one.
 func attachmentIDs(files []string, signed string) []string {
 	if signed == "" {
 		return files
@@ -119,7 +121,7 @@ func attachmentIDs(files []string, signed string) []string {
 	return append(slices.Clone(files), signed)
 }
 
-// MarkSigned records that a voter signed for a ballot sheet.
+// MarkSigned records that a voter signed for the receipt of a ballot paper.
 func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {
 	if _, err := h.loadForEntry(ctx, in.Number); err != nil {
 		return nil, err

@@ -16,6 +16,7 @@ import (
 
 const maxSheetsInMessage = 10
 
+// entryPage returns the console path of the page on which a poll's paper ballots are entered.
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
 
 // hasLateEntry reports whether the vote has closed with a period in which new paper ballots are entered.

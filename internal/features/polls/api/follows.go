@@ -14,6 +14,7 @@ type Follows struct {
 	Fails  []string `json:"fails" doc:"what follows when it does not"`
 }
 
+// describeConsequences returns, in Chinese, what a vote needs to pass and what follows if it passes or fails.
 func describeConsequences(p ballot.Poll) Follows {
 	f := Follows{Plain: []string{}}
 	if p.Frozen {

@@ -26,7 +26,7 @@ func New(d Deps) *Handlers {
 	return &Handlers{Deps: d, guesses: newGuessLimiter(), exports: make(chan struct{}, maxExports)}
 }
 
-// Module returns what the handlers add to the program.
+// Module returns the routes, pages, documents, case extension and health checks of polls.
 func (h *Handlers) Module() module.Module {
 	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
 		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/module"
 )
 
-// reportHeldPolls reports the votes with missing ballots after an older backup was restored.
+// reportHeldPolls returns a health condition for each vote that is suspended because ballots are missing after a restore.
 func reportHeldPolls(numbers []string) (all []module.Condition) {
 	for _, number := range numbers {
 		all = append(all, module.Condition{Level: module.LevelDown, Text: "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定"})
@@ -17,8 +17,8 @@ func reportHeldPolls(numbers []string) (all []module.Condition) {
 	return all
 }
 
-// reportFailedSendings reports the votes with a witness who does not receive checkpoints, and so could not prove tampering
-// later.
+// reportFailedSendings returns a health condition for each witness who does not receive a vote's checkpoints, and so could not
+// prove tampering later.
 func reportFailedSendings(failed map[string][]ballot.Sent) (all []module.Condition) {
 	for _, number := range slices.Sorted(maps.Keys(failed)) {
 		for _, s := range failed[number] {

@@ -86,7 +86,8 @@ func (h *Handlers) Page(g *gin.Context) {
 	}
 }
 
-// sendList responds with a printable list. A list reads the whole poll, so it takes one of the few export slots.
+// sendList responds with the printable page that read builds. A list reads the whole poll, so it takes one of the few export
+// slots; without a free one it returns status 429.
 func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
 	select {
 	case h.exports <- struct{}{}:
@@ -107,6 +108,7 @@ func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, 
 	return nil
 }
 
+// sendNotice responds with the main public page of a vote, and checks the receipt that the query names.
 func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	poll, err := h.loadPublicView(g.Request.Context(), number)
 	if err != nil {
@@ -135,6 +137,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	return nil
 }
 
+// checkReceipt looks up a typed tracker, and returns its inclusion proof or the reason why there is none.
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
 	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, normalizeTracker(asked))
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
@@ -180,7 +183,7 @@ func (p noticePage) ByArea() bool { return p.Poll.counting == rules.ByOwner }
 // Heads returns the heading of the head count: 人数 or 户数.
 func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
 
-// Weight formats a weight.
+// Weight formats a number of heads and, if the vote counts it, their floor area.
 func (p noticePage) Weight(w rules.Weight) string {
 	text := formatCount(w.Heads) + " " + headUnit(p.Poll.counting)
 	if p.ByArea() {
@@ -204,6 +207,7 @@ func formatArea(area int64) string {
 	return formatCount(area/100) + "." + cents[1:]
 }
 
+// formatCount formats a number with thousands separators.
 func formatCount(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder

@@ -57,8 +57,8 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 	return nil, nil
 }
 
-// withVotingWindow fills in Opens and Closes of a poll whose notice was published before notices named the voting days. Such a
-// poll opens when the notice's period ends.
+// withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the voting days;
+// such a poll opens when the notice's period ends. It returns any other poll unchanged.
 func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
 	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
 		return p, nil

@@ -97,8 +97,9 @@ func (h *Handlers) documents() []document.Kind {
 	}
 }
 
-// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. load must refuse a
-// session that may not print it, and return a conflict while it cannot be printed at all. fill builds the items for a batch.
+// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. Each printing is written to
+// the audit log. load must refuse a session that may not print it, and return a conflict while it cannot be printed at all. fill
+// builds the items for a batch.
 func definePrintout[T any](h *Handlers, key, title, template string, load func(context.Context, string) (loadedPoll, error),
 	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error), sample T,
 ) document.Kind {
@@ -164,6 +165,7 @@ func isConflict(err error) bool {
 	return refusal != nil && refusal.Kind == procedure.Conflict
 }
 
+// describePoll returns the template data about a poll that all its printouts share.
 func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll, error) {
 	head, err := h.buildPollHead(ctx, p)
 	out := printedPoll{Project: p.Title, Question: p.Question, Effect: p.Effect, Organiser: head.Organiser, Rule: head.Notice,
@@ -177,6 +179,7 @@ func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll
 	return out, err
 }
 
+// describeVoter returns the template data about a voter.
 func describeVoter(v ballot.Voter) printedVoter {
 	out := printedVoter{No: v.No, Names: v.Names, Address: v.Address}
 	if !slices.Equal(v.Names, []string{v.Speaker}) {
@@ -191,6 +194,7 @@ func describeVoter(v ballot.Voter) printedVoter {
 	return out
 }
 
+// issuePrintedLetters returns the template data of the voters' letters with their voting codes, and records who took the codes.
 func (h *Handlers) printLetters(ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter) ([]printedLetter, error) {
 	letters, err := h.issueLetters(ctx, m, LettersInput{Building: f.Building, Silent: f.Silent}, voters)
 	if err != nil {
@@ -207,6 +211,7 @@ func (h *Handlers) printLetters(ctx context.Context, m loadedPoll, f ballot.Vote
 	return out, nil
 }
 
+// buildPrintedSheets returns the template data of the voters' ballot papers.
 func (h *Handlers) printSheets(_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) ([]printedSheet, error) {
 	out := make([]printedSheet, len(voters))
 	for i, v := range voters {
@@ -219,6 +224,7 @@ func (h *Handlers) printSheets(_ context.Context, m loadedPoll, _ ballot.VoterFi
 	return out, nil
 }
 
+// buildVisitLists returns the template data of the door-to-door lists, one for each building.
 func (h *Handlers) printVisits(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
 		visits := make([]printedVisit, len(b.Lines))

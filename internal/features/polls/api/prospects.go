@@ -39,6 +39,7 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 	return &f, err
 }
 
+// assessProspects returns whether, and until when, a vote can still pass.
 func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
 	switch {

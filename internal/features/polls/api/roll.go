@@ -211,7 +211,8 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	return record.Page[T]{Items: items, Next: key(items[limit-1])}
 }
 
-// loadObjections returns a poll's objections. For a caller who may not read the roll it removes who made them.
+// loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it removes who made
+// them and, of objections to the result, the texts.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
 	if err != nil || m.canReadRoll() {
@@ -254,8 +255,8 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
 }
 
-// Object records an objection made at the counter or in writing. The organiser enters it, as residents have no
-// account.
+// Object records an objection to the roll or the result that was made at the counter or in writing. The organiser enters it, as
+// residents have no account.
 func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[ballot.Objection], error) {
 	if _, err := h.loadAsOrganiser(ctx, in.Number); err != nil {
 		return nil, err

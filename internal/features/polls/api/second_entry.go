@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// A vote has one task for all paper ballots that wait for their second entry. The sheets decide who holds it: updateSecondEntry
+// A vote has one task for all paper ballots that wait for their second entry. The sheets decide who holds it: signalSecondEntryTask
 // compares them with the case's tasks and signals the difference. It runs after each entry and with the reminders.
 
 // secondEntryPause is the least time between two such tasks. Two people who enter side by side would otherwise open one for each ballot.
@@ -20,7 +20,8 @@ const secondEntryPause = time.Hour
 // sampledSheets is how many waiting sheets decide who holds the task.
 const sampledSheets = 50
 
-// refreshSecondEntryTask updates the task after a sheet has changed. A failure is only logged: the reminders repeat the update.
+// refreshSecondEntryTask updates a poll's task for second entries after a sheet has changed. A failure is only logged: the
+// reminders repeat the update.
 func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
@@ -29,7 +30,8 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	}
 }
 
-// updateSecondEntry opens, moves or closes the task. With justEntered it allows for an open task that is not recorded yet.
+// signalSecondEntryTask signals the workflow to open, move or close the task for second entries, according to the sheets that
+// wait. With justEntered it allows for an open task that is not recorded yet.
 func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
@@ -77,7 +79,7 @@ type enterer struct {
 	doorOnly bool             // a canvasser without a post that enters paper
 }
 
-// loadEntryStaff is everybody who may enter ballots of a poll today.
+// entryStaff is everybody who may enter ballots of a poll today.
 type entryStaff struct {
 	people    []enterer
 	roles     []procedure.Role // that enter paper ballots, by preference: the witness of the count, the organiser, then the others
@@ -158,6 +160,7 @@ func (staff entryStaff) isTransferred(h procedure.Holder) bool {
 	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)
 }
 
+// organiserOf returns the post that filed a poll's case.
 func organiserOf(kase record.Case) procedure.Holder {
 	role := kase.InitiatorRole
 	return procedure.Holder{Unit: kase.Unit, UnitName: kase.UnitName, Role: role, RoleName: role.Title()}

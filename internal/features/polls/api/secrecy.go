@@ -18,6 +18,7 @@ type Secrecy struct {
 	Restricted  bool   `json:"restricted" doc:"the caller gets only the public result: no totals, forecast or choices by building"`
 }
 
+// secrecy returns what the vote's result can reveal, and what the caller may see and decide about it.
 func (m loadedPoll) secrecy() Secrecy {
 	p := m.poll
 	return Secrecy{Reveals: p.Reveals(), Risk: p.Risk(), Told: describeWhoReadsChoices(p), Restricted: p.WithholdAreas && !m.canReadRoll(),

@@ -68,6 +68,7 @@ func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
 	return row
 }
 
+// countRows returns the lines of a result: the whole roll, each choice, and those who signed but did not vote.
 func countRows(r ballot.Result) []countRow {
 	t := r.Totals
 	return []countRow{
@@ -102,7 +103,8 @@ func (h *Handlers) defineTallySheet() document.Kind {
 		}})
 }
 
-// readTally fills the sheet from the board, which leaves out the areas that the session may not read.
+// buildTallySheet returns the template data of the tally sheet. It takes them from Board, which leaves out the areas that the
+// session may not read.
 func (h *Handlers) readTally(ctx context.Context, number string) (tallySheet, error) {
 	board, err := h.Board(ctx, &PollPath{Number: number})
 	if err != nil {

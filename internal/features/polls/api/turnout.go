@@ -38,6 +38,7 @@ func (h *Handlers) sendReminders(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
+// sendPollReminders queues the due messages of one running poll, and updates its task for second entries.
 func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	p, err := h.Store.Poll(ctx, number)
 	if err != nil || !isRunning(p) {
@@ -121,8 +122,8 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
-// describeTurnout compares participation with each test of the rule that is measured against the whole roll: with fewer ballots the
-// vote cannot pass. The text reveals no choice, so turnout is never enough for a test of agreement.
+// describeTurnout returns a text that compares participation with each test of the rule that is measured against the whole roll,
+// and whether participation is enough for all of them. The text reveals no choice, so it is never enough for a test of agreement.
 func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
 	rule := p.Rule
 	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// findVoterByCode returns the poll and voter numbers of a personal code. The code itself never appears in an error or in the
-// log.
+// findVoterByCode returns the poll and voter numbers of a voting code. A wrong code counts against the client's rate limit. The
+// code itself never appears in an error or in the log.
 func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no string, err error) {
 	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
 	if _, refused := errors.AsType[*procedure.Error](err); refused {
@@ -23,8 +23,8 @@ func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no
 	return number, no, err
 }
 
-// OpenVote returns the vote of a personal code and the voter's ballots. While the vote is open, this is recorded as
-// what the rules call logging in (rules.SilentAbstains).
+// OpenVote returns the vote of a voting code and the voter's ballots. While the vote is open, it also marks the voter as signed,
+// which some rules count as participation (rules.SilentAbstains).
 func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
 	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Voters returns a page of the door-to-door list, in the order of voter numbers.
+// Voters returns a page of the door-to-door list, in the order of voter numbers, and records the access in the audit log.
 func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[record.Page[VoterView]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -47,8 +47,8 @@ func (h *Handlers) loadVoterPage(ctx context.Context, number string, f ballot.Vo
 	return cutPage(voters, limit, func(v ballot.Voter) string { return v.No }), err
 }
 
-// VoterBallots returns every version of one voter's ballot. A leaf's text and its tracker reveal the choice, so they
-// are hidden with it.
+// VoterBallots returns every version of one voter's ballot, and records the access in the audit log. While choices are secret it
+// omits the choice, and the leaf, tracker and attachments, which reveal it.
 func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply[record.Page[BallotView]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -84,7 +84,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	return rest.Answer(out), nil
 }
 
-// Letters returns a page of the personal codes to print.
+// Letters returns a page of letters with voting codes to print, and records who took them.
 func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[Letters], error) {
 	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
@@ -153,7 +153,7 @@ func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPo
 	return m, nil
 }
 
-// PrintSheets returns the numbered ballot sheets to print.
+// PrintSheets returns a page of the numbered ballot papers to print, and records the printing in the audit log.
 func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest.Reply[PrintSheets], error) {
 	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {

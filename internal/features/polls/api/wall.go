@@ -33,6 +33,8 @@ type building[T any] struct {
 	Lines []T
 }
 
+// buildWallPage returns the data of the public page that shows the masked roll. It refuses before the roll's display and after
+// its erasure.
 func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if poll.Anonymous {
 		return nil, htmlpage.Message{Status: http.StatusGone, Title: "清册已经删除", Text: "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。"}

@@ -49,7 +49,7 @@ type Tally struct {
 	Word   string    `json:"word,omitempty"` // the result in one word: see Outcome
 	Text   string    `json:"text"`
 	Short  string    `json:"short"` // the tests that were not met
-	At     time.Time `json:"at"`    // of the count
+	At     time.Time `json:"at"`    // time of the count
 	// All, Cast and Agreed count the voters on the roll, the ballots, and those in favour.
 	All    int64 `json:"all,omitempty"`
 	Cast   int64 `json:"cast,omitempty"`
@@ -73,7 +73,7 @@ type Answering struct {
 	Number string                 `json:"number"`
 	Stage  string                 `json:"stage"`
 	Answer procedure.Answer       `json:"answer"`
-	Stands procedure.Precondition `json:"stands,omitempty"` // of the answer
+	Stands procedure.Precondition `json:"stands,omitempty"` // the precondition of the answer
 	Shown  time.Time              `json:"shown,omitzero"`   // since when the roll is on display
 }
 
@@ -96,7 +96,7 @@ type Window struct {
 	Number string    `json:"number"`
 	Opens  time.Time `json:"opens"`
 	Closes time.Time `json:"closes"`
-	N      int       `json:"n,omitempty"` // of an extension
+	N      int       `json:"n,omitempty"` // which extension this is, from 1; 0 when opening
 }
 
 // Ending is the input of EndVoting.
@@ -111,7 +111,7 @@ type Finished struct {
 	Why string `json:"why,omitempty"`
 }
 
-// splitRefusal separates a refusal, which people must fix, from any other error.
+// splitRefusal returns the message of a refusal, which people must fix, or else err unchanged.
 func splitRefusal(err error) (why string, other error) {
 	h, other := procedure.AsBlockReason(err)
 	return h.Why, other
@@ -122,7 +122,8 @@ func (c *Activities) PreparePoll(ctx context.Context, t Terms) error {
 	return c.Store.PreparePoll(ctx, t)
 }
 
-// FreezeRoll turns the newest roll into voters.
+// FreezeRoll makes the newest version of the roll final, and stores its voters and the digests of their voting codes. A refusal
+// is returned in Why.
 func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
 	f, err := c.ensureFrozen(ctx, number)
 	if err != nil {
@@ -132,6 +133,7 @@ func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, err
 	return f, err
 }
 
+// ensureFrozen freezes the newest roll unless the poll is frozen already, and returns the roll's summary.
 func (c *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
@@ -152,6 +154,7 @@ func (c *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 	return Frozen{Version: v.Version, Fingerprint: v.Fingerprint, Voters: p.Voters, Total: p.All}, nil
 }
 
+// freeze groups the lines of a roll version into voters, and stores them with the digests of their codes.
 func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	c.freezing.Lock()
 	defer c.freezing.Unlock()
@@ -289,8 +292,9 @@ func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 	return c.Checkpoint(ctx, number)
 }
 
-// CountPoll counts the ballots one by one, not from the running totals, and applies the rule. For a vote on an
-// official platform it uses the certified result. It first closes a ledger that is still open for paper ballots.
+// CountPoll counts the ballots one by one, not from the running totals, applies the rule and stores the result. For a vote on an
+// official platform it uses the certified result. It first closes a ledger that is still open for paper ballots. A refusal is
+// returned in Why.
 func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
 	t, err := c.count(ctx, number)
 	if err != nil {
@@ -300,6 +304,8 @@ func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 	return t, err
 }
 
+// countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted already it
+// returns the stored result.
 func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
@@ -371,7 +377,7 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 	return t, nil
 }
 
-// FinishPoll ends 询异 and makes the result final, unless an objection to the result is unanswered.
+// FinishPoll ends the objection period (询异) and makes the result final, unless an objection to the result is unanswered.
 func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
 	if err = checkObjectionsAnswered(ctx, c.Store, number, "result", "结果"); err == nil {
 		err = c.Store.FinishPoll(ctx, number)

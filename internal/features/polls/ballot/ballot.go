@@ -44,7 +44,7 @@ func States() []PollState { return []PollState{Preparing, Open, Closed, Counted,
 
 // Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable, but see WithholdAreas.
 type Terms struct {
-	Number    string            `json:"number"`         // of the case; a case has one poll
+	Number    string            `json:"number"`         // the case's number; a case has one poll
 	District  string            `json:"district"`       // unit codes
 	Unit      string            `json:"unit"`           // the unit that organises it
 	Host      string            `json:"host,omitempty"` // the organiser's name as it signs notices and documents
@@ -87,7 +87,7 @@ type Poll struct {
 	Opens    *time.Time   `json:"opens"`    // case time
 	Closes   *time.Time   `json:"closes"`   // case time; no ballot counts from this moment on
 	Extended int          `json:"extended"` // times the window was extended
-	All      rules.Weight `json:"all"`      // of the frozen roll
+	All      rules.Weight `json:"all"`      // total weight of the frozen roll
 	Voters   int64        `json:"voters"`   // entries of the frozen roll, each one ballot
 	Leaves   int64        `json:"leaves"`   // size of the ledger
 	// Held means that no ballot is accepted, because signed entries are missing from the ledger. Gaps counts how
@@ -119,7 +119,7 @@ type Canvasser struct {
 // TakesSheets reports whether paper and door ballots can be entered or set aside.
 func (p Poll) TakesSheets() bool { return p.State == Open || p.State == Closed && p.Entering }
 
-// Finished returns the time of the result, from which the cool-off after a failed vote runs.
+// Finished returns the time of the count, or the zero time before it. The cool-off after a failed vote runs from then.
 func (p Poll) Finished() time.Time {
 	if p.Result == nil {
 		return time.Time{}
@@ -131,8 +131,8 @@ func (p Poll) Finished() time.Time {
 type Result struct {
 	Totals  rules.Totals  `json:"totals"`
 	Verdict rules.Verdict `json:"verdict"`
-	Roll    int           `json:"roll"`        // version
-	Print   string        `json:"fingerprint"` // of the roll
+	Roll    int           `json:"roll"`        // version of the roll
+	Print   string        `json:"fingerprint"` // the roll's fingerprint
 	Leaves  int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
 	Root    string        `json:"root"`        // hex
 	At      time.Time     `json:"at"`          // case time
@@ -236,7 +236,7 @@ type RollVersion struct {
 type Voter struct {
 	No        string       `json:"no"`        // number of the ballot sheet: 0001
 	Pseudonym string       `json:"pseudonym"` // stands for the voter in the ledger
-	Key       string       `json:"key"`       // its first unit
+	Key       string       `json:"key"`       // code of the voter's first unit
 	Units     []string     `json:"units"`
 	Building  string       `json:"building"` // of its first unit
 	Address   string       `json:"address"`  // for letters and visits
@@ -265,8 +265,8 @@ type MaskedVoter struct {
 
 // Cast is a submitted ballot.
 type Cast struct {
-	Number  string          `json:"number"` // of the poll
-	Voter   string          `json:"voter"`  // its number
+	Number  string          `json:"number"` // the poll's number
+	Voter   string          `json:"voter"`  // the voter's number
 	Choice  Choice          `json:"choice"`
 	Channel Channel         `json:"channel"`
 	Request string          `json:"request"`          // idempotency key: a repeated request returns the same receipt

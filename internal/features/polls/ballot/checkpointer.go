@@ -72,7 +72,8 @@ func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoin
 	return k.signAndCopy(ctx, number, true)
 }
 
-// signAndCopy signs a poll's ledger if it has grown and copies the checkpoint out. It signs an empty ledger only if demanded.
+// signAndCopy returns the newest checkpoint of a poll, signing one if the ledger has grown, and saves it outside the database
+// too. It signs an empty ledger only if demanded.
 func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.loadVerifiedPoll(ctx, number)
 	if err != nil {
@@ -88,7 +89,8 @@ func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded 
 	return c, k.saveCopy(number, c, kept)
 }
 
-// sign returns the last checkpoint of a poll, or signs a new one when the ledger has grown.
+// sign returns the last checkpoint of a poll, or signs and stores a new one if the ledger has grown. It returns ErrForked if the
+// ledger contradicts the last checkpoint.
 func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	number := poll.Number
 	l := k.cachedLedger(poll)
@@ -170,7 +172,8 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	return p, nil
 }
 
-// checkpointCovering returns a checkpoint that covers the leaf at index. It refuses if it is too early to sign a new one.
+// checkpointCovering returns a checkpoint that covers the leaf at index, and signs a new one if needed. It refuses if the last
+// one is younger than minCheckpointAge.
 func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
 	if last := k.cachedLedger(poll).lastCheckpoint(); last != nil {
 		if last.Size > index {

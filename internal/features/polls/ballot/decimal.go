@@ -30,6 +30,7 @@ var (
 	thousands = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+(\.[0-9]+)?$`)
 )
 
+// stripAreaFormatting removes the unit and the thousands separators from an area's text.
 func stripAreaFormatting(text string) string {
 	text = strings.TrimSpace(areaUnit.ReplaceAllString(text, ""))
 	if thousands.MatchString(text) {

@@ -144,6 +144,7 @@ func FullExport(ctx context.Context, w io.Writer, r Reader, s Secret, number str
 	return writeExport(ctx, w, r, s, poll)
 }
 
+// writeExport writes the export of a counted poll with the result that poll holds, and signs it.
 func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
 	number := poll.Number
 	switch {
@@ -185,6 +186,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	return e.signAndFlush(s, number)
 }
 
+// chooseExportFormat returns the name of the export format that a poll needs.
 func chooseExportFormat(ctx context.Context, r Reader, p Poll) (string, error) {
 	if p.WithholdAreas {
 		return withheldFormat, nil
@@ -310,6 +312,7 @@ type exportLeaf struct {
 	Hash  string `json:"hash"`
 }
 
+// writeLedger writes a line for each leaf: its text or, for a ballot of a sealed vote, only its hash.
 func (e *exporter) writeLedger(ctx context.Context, r Reader, number string) error {
 	var line struct {
 		Leaf LeafRow `json:"leaf"`

@@ -20,7 +20,7 @@ type Exposure struct {
 	Rarest int `json:"rarest" doc:"number of voters who have the least common area"`
 }
 
-// ExposureOf analyses the areas of a roll's voters. It sorts areas in place.
+// ExposureOf counts how many different areas a roll's voters have, and how rare they are. It sorts areas in place.
 func ExposureOf(areas []int64) Exposure {
 	slices.Sort(areas)
 	e := Exposure{Rarest: len(areas)}
@@ -77,6 +77,7 @@ func (p Poll) Disclosure() string {
 	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" + p.describePublishedData()
 }
 
+// describePublishedData returns the Chinese text that tells voters what is published after the count, and what it reveals.
 func (p Poll) describePublishedData() string {
 	const unanimous = "投票的人都选得一样时，每个人的选择也就公开了。"
 	switch {

@@ -31,6 +31,7 @@ func Fingerprint(lines []Line) string {
 	return hex.EncodeToString(hash.Sum(nil))
 }
 
+// lineText returns the canonical JSON of a line, which Fingerprint hashes.
 func lineText(l Line) []byte {
 	if l.Owners == nil {
 		l.Owners = []Owner{} // nil and empty must hash alike

@@ -51,8 +51,8 @@ func HeldError() error {
 	return refuse(procedure.Conflict, CodeHeld, "这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
 }
 
-// DetectRollbacks compares every externally stored checkpoint with the database. Call it before the first ballot is accepted.
-// report is called for each poll that differs or cannot be compared.
+// DetectRollbacks compares every externally stored checkpoint with the database, and suspends each poll whose signed entries are
+// missing. Call it before the first ballot is accepted. report is called for each poll that differs or cannot be compared.
 func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number string, err error)) error {
 	if k.Copies == nil {
 		return nil
@@ -73,8 +73,8 @@ func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number s
 	return nil
 }
 
-// loadVerifiedPoll reads a poll and the external checkpoints that its ledger is consistent with. It holds the poll if signed
-// entries are missing.
+// loadVerifiedPoll returns a poll and the external checkpoints that its ledger is consistent with. If signed entries are missing,
+// it stores the gap, suspends the poll and returns a refusal.
 func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {

@@ -100,7 +100,8 @@ func CloseText(number string, t rules.Totals, ballots int64, at time.Time) strin
 	return b.String()
 }
 
-// CloseLists returns the closing leaf of a sealed vote, which adds the fingerprint of the published lists.
+// CloseLists turns the text from CloseText into the closing leaf of a sealed vote, by adding the fingerprint of the published
+// lists.
 func CloseLists(text, fingerprint string) string {
 	return leafLists + strings.TrimPrefix(text, leafClose) + "lists " + fingerprint + "\n"
 }

@@ -82,6 +82,7 @@ func (l *Ledger) Prove(size, index int64) (tlog.RecordProof, error) {
 	return tlog.ProveRecord(size, index, newHashReader(hashes))
 }
 
+// snapshot returns the number of loaded leaves and the tree's hashes, which the caller must not modify.
 func (l *Ledger) snapshot() (int64, []tlog.Hash) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()

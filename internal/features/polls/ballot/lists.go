@@ -49,8 +49,8 @@ type Lists struct {
 	Heads, Area string
 }
 
-// PublishLists builds the two lists of a sealed vote. read returns a page of voters in roll order; each receives the
-// lines of the first list.
+// BuildLists builds the two public lists of a sealed vote, and stores nothing. read returns a page of voters in roll order; each
+// receives the lines of the first list. With signed, those lines say who signed for a ballot paper.
 func PublishLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
 	var l Lists
 	sum := sha256.New()

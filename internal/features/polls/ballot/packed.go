@@ -13,11 +13,12 @@ type packedLines struct{ all strings.Builder }
 // typicalPackedSize is the size in bytes of a packed line with one owner and a telephone number.
 const typicalPackedSize = 64
 
-// homeTexts and ownerTexts return the text fields that newVoter needs.
+// homeTexts returns pointers to the text fields of a line that newVoter needs.
 func homeTexts(l *Line) [7]*string {
 	return [...]*string{&l.Code, &l.Building, &l.Stair, &l.Room, &l.Voter, &l.Guardian, &l.Contact}
 }
 
+// ownerTexts returns pointers to the text fields of an owner that newVoter needs.
 func ownerTexts(o *Owner) [2]*string { return [...]*string{&o.Name, &o.Person} }
 
 func (p *packedLines) add(l Line) {

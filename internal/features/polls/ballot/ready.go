@@ -48,6 +48,7 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 	return nil
 }
 
+// newestRoll returns the newest version of a poll's roll, or a refusal if none was imported.
 func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
 	versions, err := r.RollVersions(ctx, number)
 	if err != nil {

@@ -46,6 +46,7 @@ func (k *checker) addCurrentLines() {
 	}
 }
 
+// readRows parses every row of the file into a draft, and rejects rows that are invalid or contradict each other.
 func (k *checker) readRows() {
 	k.places().Read(k.Table)
 	if k.Counting == rules.ByOwner {
@@ -65,6 +66,8 @@ func (k *checker) readRows() {
 	k.compareLines()
 }
 
+// buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the
+// sum of its rows.
 func (k *checker) buildReport() (report Report) {
 	var read int64
 	for _, d := range k.drafts {
@@ -89,6 +92,7 @@ func (k *checker) buildReport() (report Report) {
 	return report
 }
 
+// formatArea formats an area given in 0.01 m² as square metres.
 func formatArea(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
 
 // text returns what a row has in a field: nothing if this roll has no such column, or if the cell is unusable.
@@ -99,12 +103,15 @@ func (k *checker) text(row *table.Row, f field) string {
 	return row.Text(k.at[f])
 }
 
+// rejectDraft marks a draft's row as bad, with a message about field f.
 func (k *checker) rejectDraft(d *draft, f field, format string, args ...any) {
 	d.row.Reject(k.at[f], format, args...)
 }
 
+// heading returns the heading of a field's column.
 func (k *checker) heading(f field) string { return k.Head(k.at[f]) }
 
+// rowReader parses one row of a roll file into its draft.
 type rowReader struct {
 	*checker
 	draft *draft
@@ -114,8 +121,10 @@ func (r rowReader) get(f field) string { return r.text(r.draft.row, f) }
 
 func (r rowReader) cell(f field) *table.Cell { return &r.draft.row.Cells[r.at[f]] }
 
+// require returns the text of a field, and rejects the row if it is empty.
 func (r rowReader) require(f field) string { return r.draft.row.Require(r.at[f]) }
 
+// reject marks the row as bad, with a message about field f.
 func (r rowReader) reject(f field, format string, args ...any) {
 	r.rejectDraft(r.draft, f, format, args...)
 }
@@ -123,6 +132,7 @@ func (r rowReader) reject(f field, format string, args ...any) {
 // hyphens replaces the dashes that users type in a code with ASCII hyphens.
 var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-")
 
+// readRow fills the draft's line from its row, and rejects the row for each invalid field.
 func (r rowReader) readRow() {
 	l := &r.draft.line
 	r.readPlace()
@@ -220,7 +230,8 @@ func (k *checker) generateCode(l Line) string {
 	return home
 }
 
-// readDelivered reports whether a home was handed over to its buyer. It assumes so if the file has no information on it.
+// readDelivered reports whether a home was handed over to its buyer. It assumes so if the file has no information on it. If the
+// row is ambiguous it asks the user, and writes the answer into the row.
 func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.get(fieldDelivered), r.get(fieldHandover)

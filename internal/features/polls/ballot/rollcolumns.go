@@ -48,8 +48,8 @@ func parseUse(word string) rules.UnitUse {
 	return map[string]rules.UnitUse{"住宅": rules.Residential, "非住宅": rules.NonResidential, "车位": rules.Parking}[word]
 }
 
-// parseAreaSource converts a word of the column 面积来源. It returns "" for an unknown word.
-// The order of trust is the court's: register, survey, contract (最高法建筑物区分所有权解释第八条).
+// parseAreaSource converts a word of the column 面积来源 to register, survey or contract, the three sources of 最高法建筑物区分所有权解释第八条. It
+// returns "" for an unknown word.
 func parseAreaSource(word string) string {
 	return map[string]string{"登记簿": "register", "实测": "survey", "合同": "contract"}[word]
 }
@@ -102,11 +102,13 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 // homeFields are the columns that identify a home and give its weight.
 var homeFields = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
 
+// addressColumns returns the column indexes of the parts of an address.
 func (l layout) places() roll.Places {
 	return roll.Places{Estate: l.at[fieldEstate], Building: l.at[fieldBuilding], Stair: l.at[fieldStair], Floor: l.at[fieldFloor], Room: l.at[fieldRoom],
 		Address: l.at[fieldAddress], Exact: true}
 }
 
+// commonColumns returns the columns that every kind of roll has.
 func commonColumns() [fields]table.Column {
 	all := [fields]table.Column{
 		fieldCode: {Head: "编号", Required: true, Max: 40, Instead: []string{roll.Room.Head, roll.Address.Head}, // see generateCode
@@ -130,6 +132,7 @@ const (
 
 var areaUnits = []string{"平方米", "㎡", "平米", "平方"}
 
+// addOwnerColumns adds the columns that only a roll of owners has.
 func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldCode].Note, all[fieldCode].Example = "专有部分的编号，全表不得重复", "1-1-101"
 	all[fieldUse] = table.Column{Head: "用途", Kind: table.Word, Required: true, Max: 20, Words: []string{"住宅", "非住宅", "车位"}, Means: normalizeUse,
@@ -181,6 +184,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldSpaceArea] = table.Column{Head: "车位面积", Kind: table.Amount, Max: 20, Extra: true, Units: areaUnits, Also: []string{"车位建筑面积", "车库面积"}}
 }
 
+// coOwnerHeadings returns the headings of a co-owner's columns: each word for co-owner with each of the endings.
 func coOwnerHeadings(endings ...string) (heads []string) {
 	for _, who := range []string{"共有人", "共有权人", "共有产权人", "共同产权人", "其他产权人", "其他共有人"} {
 		for _, ending := range endings {
@@ -201,6 +205,7 @@ var (
 	landUse = regexp.MustCompile(`^[^/]+地/`)
 )
 
+// normalizeUse converts a typed use of a property to 住宅, 非住宅 or 车位, ignoring a preceding land use.
 func normalizeUse(text string) string {
 	if strings.Contains(text, "/") {
 		text = landUse.ReplaceAllString(text, "")

@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// compareLines rejects the lines that contradict an earlier one. Rejected lines are compared too, so that all duplicates show.
+// rejectConflictingLines finds which owners are the same person, and rejects duplicates, inconsistent buyer keys and minors who
+// cannot vote. Rejected lines are compared too, so that all duplicates show.
 func (k *checker) compareLines() {
 	codes := firstSeen{}
 	for i, d := range k.drafts {
@@ -93,8 +94,8 @@ func (k *checker) compareResidents() {
 	}
 }
 
-// compareBuyers checks the buyer keys against the owners. A key too many splits one buyer into two heads, a key too few makes two
-// buyers one (最高法建筑物区分所有权解释第九条). The developer's units are one head whatever their keys.
+// checkBuyerKeys rejects lines whose buyer key does not match their owners. A key too many splits one buyer into two heads, a key
+// too few makes two buyers one (最高法建筑物区分所有权解释第九条). The developer's units are one head whatever their keys.
 func (k *checker) compareBuyers() {
 	keyed, keyless, first := 0, 0, -1
 	for i, d := range k.drafts {
@@ -152,6 +153,7 @@ func sameOwners(a, b Line) bool {
 // ownerSetKey returns a key that identifies the set of a line's owners, whatever their order.
 func ownerSetKey(l Line) string { return joinSortedOwners(l, ownerID) }
 
+// joinSortedOwners applies what to each owner of a line, and joins the sorted results.
 func joinSortedOwners(l Line, what func(Owner) string) string {
 	texts := make([]string, len(l.Owners))
 	for i, o := range l.Owners {

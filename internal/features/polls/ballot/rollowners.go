@@ -81,7 +81,8 @@ func (r rowReader) readOwners() {
 	}
 }
 
-// readAges finds when each owner comes of age. The columns for birth and age count where there is one owner.
+// readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are used only
+// for a single owner.
 func (r rowReader) readAges() {
 	d := r.draft
 	d.adult = make([]roll.Adulthood, len(d.numbers))

@@ -137,15 +137,18 @@ func findFilledDownNumbers(mentions []identity.Mention) []int {
 // numberDigestPrefix begins each Person that is the digest of a complete number: a later version of the roll finds the same one.
 const numberDigestPrefix = "n"
 
+// digestNumber returns the keyed digest of an identity number, as it is stored in Owner.Person.
 func (k *checker) digestNumber(number string) string {
 	return numberDigestPrefix + k.Key.Digest("number", number)
 }
 
+// ownerLineKey returns a key that identifies an owner on the line with a code, across versions of a roll.
 func ownerLineKey(code string, o Owner) string {
 	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
 }
 
-// collectNumberDigests returns the digests of the masked identity numbers in a version of a roll, so that a file with masked numbers keeps them.
+// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. A later file with masked
+// numbers takes them over.
 func collectNumberDigests(lines []Line) map[string]string {
 	before := map[string]string{}
 	for _, l := range lines {

@@ -42,6 +42,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	return out.Bytes(), w.Error()
 }
 
+// cellText returns a field of the line as a roll file writes it.
 func (l Line) cellText(f field) string {
 	switch f {
 	case fieldCode:

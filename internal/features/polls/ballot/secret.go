@@ -60,6 +60,7 @@ func (d deriver) pseudonym(number, voter string) string {
 // printed.
 func (s Secret) Code(number, voter string) string { return s.deriver().code(number, voter) }
 
+// code returns a voter's voting code: see Secret.Code.
 func (d deriver) code(number, voter string) string {
 	c := crockford.EncodeToString(d.Derive("code", number, voter)[:10])
 	return c[:4] + "-" + c[4:8] + "-" + c[8:12] + "-" + c[12:]
@@ -68,8 +69,8 @@ func (d deriver) code(number, voter string) string {
 // Digest is the stored hash of a personal code.
 type Digest [sha256.Size]byte
 
-// Codes yields the number and code digest of each of the given number of voters. They do not depend on who the voters
-// are.
+// Codes yields the voter number and the digest of the voting code for voters 1 to voters. The codes do not depend on who the
+// voters are.
 func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
 		keys := s.deriver()

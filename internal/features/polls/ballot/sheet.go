@@ -78,7 +78,8 @@ func (s Sheet) IsWitness(user, name string) bool {
 	return s.Witness != "" && (name == s.Witness || strings.HasPrefix(name, s.Witness+"（"))
 }
 
-// Admits reports whether a person may make the next entry: the second is another person's, and one of the two is the witness's.
+// Admits reports whether a user may make the sheet's next entry. The second entry must be by another person than the first and,
+// for a door ballot, one of the two must be by the witness.
 func (s Sheet) Admits(user, name string) bool {
 	if s.State != SheetOnce {
 		return s.State != SheetCounted
@@ -91,7 +92,7 @@ func (s Sheet) WasEntered() bool {
 	return s.First != nil || slices.ContainsFunc(s.Former, func(f FormerSheet) bool { return len(f.Entries) > 0 })
 }
 
-// History returns Former, followed by the present sheet if that is set aside.
+// History returns a FormerSheet for each time that the sheet was set aside, including the present one, oldest first.
 func (s Sheet) History() []FormerSheet {
 	if s.Aside == nil {
 		return s.Former

@@ -83,7 +83,7 @@ func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules
 	return roll, kept.lines(), err
 }
 
-// iterateVoters yields a voter for each head as soon as all its lines are read. lines must be in the order that countLines had.
+// iterateVoters yields a voter for each head as soon as all its lines are read. lines must be in the same order as for groupLinesIntoHeads.
 func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()
@@ -228,7 +228,8 @@ func maskCode(code string) string {
 	return code[:len(code)-len(string(last))] + string(last[:keep]) + "**"
 }
 
-// maskNames hides the given names. The developer is a company, about which there is nothing to hide.
+// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer, which is a
+// company.
 func maskNames(v Voter) string {
 	if v.Developer {
 		return DeveloperName

@@ -34,6 +34,7 @@ func ReadWallRoll(ctx context.Context, r Reader, number string) (RollVersion, []
 	return v, wall, nil
 }
 
+// wallLine returns the line with masked names, for the notice board.
 func (l Line) wallLine() WallLine {
 	w := WallLine{Building: l.Building, Code: l.Code, Area: l.Area}
 	names := make([]string, len(l.Owners))

@@ -113,6 +113,7 @@ func (c Courier) claim(ctx context.Context, number string, now, until time.Time)
 	return due, nil
 }
 
+// stateAfter returns the witness's delivery state after an attempt with outcome o.
 func (s sending) stateAfter(o retry.Outcome) Sent {
 	if o.Err == nil {
 		return Sent{Witness: s.to.Name, Size: s.checkpoint.Size, At: &o.At, Next: o.At.Add(s.to.Every)}

@@ -71,7 +71,8 @@ type pollBallots struct {
 	sums         map[string]*sumRow // by building: what is added
 }
 
-// cast validates one ballot and queues its changes for save.
+// cast validates one ballot, queues its changes for save and returns its receipt. For a repeated request it returns the earlier
+// receipt.
 func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	p, ok := b.polls[c.Number]
 	if !ok {
@@ -240,6 +241,7 @@ func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error)
 	return leaf.receipt()
 }
 
+// addRepresented notes that a proxy (agent) votes for a voter.
 func (p *pollBallots) addRepresented(agent, voter string) {
 	if p.agents[agent] == nil {
 		p.agents[agent] = map[string]bool{}
@@ -268,6 +270,7 @@ func (p *pollBallots) adjustSum(v *voterRow, choice string, sign int64) {
 	row.sumFor(choice).add(sign, v.weight())
 }
 
+// newLeaf returns the next ledger row for a voter's ballot. In a sealed vote it includes a new commitment to the choice.
 func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	by, err := encodeActor(c.By)
 	if err != nil {
@@ -295,7 +298,8 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	}, nil
 }
 
-// MarkSigned records that a voter signed for a ballot sheet, or opened the page with the code.
+// MarkSigned records that a voter signed for a ballot paper or opened the page with the code, and updates the running sums. It is
+// idempotent, and refused after the close.
 func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error {
 	old, err := takeVoter[voterRow](w.db.Read(ctx), number, voter)
 	if err == nil && old.Signed {

@@ -99,6 +99,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 	return cmp.Or(err, differs)
 }
 
+// describeCertified returns the figures of a certified result as fields of an audit entry.
 func describeCertified(c ballot.Certified) []record.AuditChange {
 	t := c.Totals
 	return []record.AuditChange{{Name: "证明编号", After: c.Document}, {Name: "同意", After: t.Yes.Text(t.Counting)}, {Name: "不同意", After: t.No.Text(t.Counting)},

@@ -12,7 +12,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// EndVoting implements ballot.Store.
+// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. They can if one waits for its
+// second entry or, until the given time, if lateEntry is set; otherwise it closes the ledger. It is idempotent, and refuses
+// before the close.
 func (w *Writer) EndVoting(
 	ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
 ) (entering bool, err error) {
@@ -59,6 +61,7 @@ func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.T
 	return closed, err
 }
 
+// closePoll closes the ledger of a locked poll, unless it is closed. It refuses before the close and while a paper ballot waits.
 func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) error {
 	if p.isLedgerClosed() {
 		return nil
@@ -103,6 +106,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
+// closeLedger sets aside the overtaken sheets, counts the ballots, appends the closing leaf and marks p as closed.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err

@@ -51,6 +51,7 @@ type codeLookup struct {
 	poll, no string
 }
 
+// newCodeLookups returns the batcher that resolves concurrent lookups of voting codes with one query.
 func newCodeLookups(r *db.Reader) *groupcommit.Writer[*codeLookup] {
 	return &groupcommit.Writer[*codeLookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*codeLookup) error {
 		hashes := make([][]byte, len(all))

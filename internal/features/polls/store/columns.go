@@ -4,6 +4,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
+// encryptedColumns lists the encrypted columns of the polls' tables, so that the core can re-encrypt them with a new key.
 func encryptedColumns(safe *rolls.Safe) []rolls.Column {
 	const title = "表决的清册、票单和异议"
 	agents := func(table, row string) rolls.Column {

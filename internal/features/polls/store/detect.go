@@ -15,7 +15,7 @@ type pollWithUnitName struct {
 	UnitName string
 }
 
-// OpenVotes implements ops.Votes.
+// OpenVotes returns the open polls with their rules and running totals, for the detector of votes that can no longer pass.
 func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	var rows []pollWithUnitName
 	err := r.db.Read(ctx).Table("polls").Select(pollColumns + ", coalesce(units.name, '') AS unit_name").

@@ -9,6 +9,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
+// erasePhones removes the phone numbers from a poll's roll lines and voters.
 func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
@@ -54,6 +55,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	return people.DropTexts(tx)
 }
 
+// reencryptPersons decrypts the personal data of each voter, applies change and stores it encrypted again.
 func reencryptPersons(tx *gorm.DB, people rolls.Roll, number string, change func(Person) Person) error {
 	return rewritePersons(tx, number, func(rows []personRow) (err error) {
 		for i, row := range rows {

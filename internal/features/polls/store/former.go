@@ -55,6 +55,7 @@ func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	return nil
 }
 
+// encryptPersons encrypts the voters' personal data that was stored in clear, and adds their search texts.
 func encryptPersons(tx *gorm.DB, people rolls.Roll, number string) error {
 	return rewritePersons(tx, number, func(rows []personRow) error {
 		texts := make([]rolls.Text, len(rows))

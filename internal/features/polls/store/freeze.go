@@ -47,7 +47,8 @@ func newRollFreezer(c *db.Script, people rolls.Roll, version pollRollRow) *rollF
 		sums: map[string]*sumRow{}}
 }
 
-// save stores the codes and the voters. It writes the codes while it waits for the first voter.
+// save stores the codes, the voters and the initial sums of each building, and refuses voters who do not match the roll's
+// version. It writes the codes while it waits for the first voter.
 func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	defer f.writing.Wait() // nothing outlives the transaction
 	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
@@ -77,6 +78,7 @@ func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.S
 	return db.ErrorOf(f.script.TX.CreateInBatches(sums, rollBatch), "store the sums")
 }
 
+// add validates a voter, encrypts the personal data and adds the voter to the current batch and to the sums.
 func (f *rollFreezer) add(v ballot.Voter) error {
 	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
 		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
@@ -124,6 +126,7 @@ func (f *rollFreezer) flush() error {
 	return nil
 }
 
+// write stores a batch of voters with their personal data and search texts.
 func (f *rollFreezer) write(b *voterBatch) error {
 	err := b.voters.Write()
 	if db.IsDuplicateKey(err) {

@@ -23,6 +23,7 @@ func newRollCheck(v pollRollRow) *rollCheck {
 	return &rollCheck{version: v, seed: maphash.MakeSeed(), units: make([]uint64, 0, v.Lines), pseudonyms: make([]uint64, 0, v.Voters)}
 }
 
+// add notes a voter's pseudonym, units and weight for verify.
 func (c *rollCheck) add(v ballot.Voter) {
 	c.pseudonyms = append(c.pseudonyms, maphash.String(c.seed, v.Pseudonym))
 	for _, unit := range v.Units {
@@ -45,6 +46,7 @@ func (c *rollCheck) verify() error {
 	return nil
 }
 
+// hasDuplicates reports whether a value occurs twice. It reorders and overwrites list.
 func hasDuplicates(list []uint64) bool {
 	slices.Sort(list)
 	return len(slices.Compact(list)) < len(list)

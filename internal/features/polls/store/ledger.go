@@ -49,7 +49,8 @@ func (r leafRow) receipt() (ballot.Receipt, error) {
 }
 
 // lockBallots locks the polls of the ballots, always in the order of their numbers, and reads what is needed to validate the
-// ballots. It reads the clock after locking, so a ballot that waited for the lock until after the close is late.
+// ballots. It reads the clock after locking, so a ballot that waited for the lock until after the close is late. For hopeful see
+// loadAcceptedRequests.
 func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballotTx, error) {
 	tx := script.TX
 	b := &ballotTx{script: script, polls: map[string]*pollBallots{}}
@@ -201,6 +202,7 @@ func (p *pollBallots) loadSignedListVoters(tx *gorm.DB, leaves []int64) error {
 const insertLeaves = `INSERT INTO poll_leaves (poll, idx, kind, request, voter, n, choice, channel, at, text, tracker, sealed, by_actor,
 	second_actor, proxy, signed_list, notice, files) VALUES ?`
 
+// values returns the row's columns in the order of insertLeaves.
 func (r leafRow) values() []any {
 	return []any{r.Poll, r.Idx, r.Kind, r.Request, r.Voter, r.N, r.Choice, r.Channel, r.At, r.Text, r.Tracker, r.Sealed, r.ByActor,
 		r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files}

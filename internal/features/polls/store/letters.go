@@ -69,7 +69,7 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.run)
 }
 
-// Papers returns the attachments and officials of each version of a voter's ballot, by version.
+// Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.
 func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error) {
 	var rows []leafRow
 	err := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Find(&rows).Error
@@ -89,6 +89,7 @@ func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ball
 	return all, nil
 }
 
+// decodeEvidence returns a ballot's attachments, its proxy and the people who entered it.
 func (r leafRow) decodeEvidence(people rolls.Roll) (p ballot.Papers, err error) {
 	p.Notice = r.Notice
 	if p.Proxy, err = people.DecryptAgent(r.Proxy); err != nil {

@@ -82,6 +82,7 @@ func replayObjection(old ballot.Objection, o *ballot.Objection) error {
 	return nil
 }
 
+// objectionLabel returns the label to which the encryption of an objection is bound.
 func objectionLabel(id string) string { return "objection " + id }
 
 func (w *Writer) encryptObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {

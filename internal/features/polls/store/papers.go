@@ -73,6 +73,7 @@ func (p lockedAttachments) attachToCase(c ballot.Cast) {
 	}
 }
 
+// save stores the case of each attachment that attachToCase has assigned.
 func (p lockedAttachments) save(tx *gorm.DB) error {
 	for _, id := range slices.Sorted(maps.Keys(p)) {
 		if !p[id].Ballot { // its ballot was refused

@@ -128,6 +128,7 @@ func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.
 	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
 }
 
+// changePollInScript locks a poll, runs f with a db.Script, and saves what f changed of the poll's row.
 func (w *Writer) changePollInScript(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
 	return w.db.Script(ctx, func(c *db.Script) error {
 		tx := c.TX

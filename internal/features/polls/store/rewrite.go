@@ -8,6 +8,7 @@ import (
 	"gongzhi/store/db"
 )
 
+// rewriteLines replaces the stored body of each line of a poll's roll, in all versions, by the result of body.
 func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, error)) error {
 	for last := (pollLineRow{}); ; {
 		var rows []pollLineRow
@@ -50,6 +51,7 @@ func rewritePersons(tx *gorm.DB, number string, change func([]personRow) error) 
 	}
 }
 
+// rewriteObjections replaces the stored body of each objection of a poll by the result of body.
 func rewriteObjections(tx *gorm.DB, number string, body func(objectionRow) (string, error)) (err error) {
 	var rows []objectionRow
 	if err := tx.Where("poll = ?", number).Find(&rows).Error; err != nil {

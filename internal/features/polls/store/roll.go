@@ -59,7 +59,8 @@ func errRollFrozen(number string) error {
 	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
 }
 
-// AddRoll stores a new version of the roll. A retry with the newest version adds none.
+// AddRoll stores a new version of the roll, and returns it. If the newest version has the same fingerprint, it returns that one
+// instead. It refuses once the roll is frozen.
 func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
 	if len(lines) == 0 || v.Fingerprint == "" {
 		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
@@ -128,7 +129,8 @@ func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, erro
 	return row, db.ErrorOf(result, "read the roll")
 }
 
-// FreezeRoll stores the voters of a version, which must be the newest. Freezing a frozen roll changes nothing.
+// FreezeRoll stores the voters and code digests of the roll's version of, and marks the roll as frozen. It refuses unless that
+// version is the newest and all objections to it are answered. Freezing a frozen roll changes nothing.
 func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error {
 		tx := c.TX

@@ -106,7 +106,8 @@ func (w *Writer) EnterSheet(
 	return doc.Sheet, receipt, nil
 }
 
-// replaceWitness lets the user who first entered a waiting door ballot restart it with another witness. Earlier entries are kept.
+// replaceWitness sets another witness on a waiting door ballot, if user made its first entry, and restarts the double entry.
+// Earlier entries are kept.
 func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
 	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.oldestEntry().By != user {
@@ -118,7 +119,7 @@ func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	}
 }
 
-// wasTakenBy reports whether a person was one of the two at the door.
+// wasTakenBy reports whether the sheet is a door ballot that the actor entered first or witnessed.
 func (doc *sheetDoc) wasTakenBy(a procedure.Actor) bool {
 	return doc.Channel == ballot.Door && (doc.oldestEntry().By == a.User || doc.IsWitness(a.User, a.Name))
 }

@@ -49,7 +49,7 @@ func (r *sumRow) sumFor(choice string) *sum {
 	return &r.Abstain
 }
 
-// add adds voters of one weight.
+// add adds a number of voters who each have weight w. A negative number subtracts.
 func (s *sum) add(voters int64, w rules.Weight) {
 	s.Voters += voters
 	s.Heads += voters * w.Heads

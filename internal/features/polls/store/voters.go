@@ -64,6 +64,7 @@ func selectVotersWithPersons(q *gorm.DB) *gorm.DB {
 	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
 }
 
+// personLabel returns the label to which the encryption of a voter's personal data is bound.
 func personLabel(no string) string { return "person " + no }
 
 // searchTexts returns the texts by which a search finds a voter.
@@ -71,6 +72,7 @@ func searchTexts(v ballot.Voter) rolls.Text {
 	return rolls.Text{No: v.No, Texts: slices.Concat([]string{v.Address}, v.Names, v.Units)}
 }
 
+// voter decrypts the personal data and returns the whole voter.
 func (r voterWithPerson) voter(people rolls.Roll) (ballot.Voter, error) {
 	row := r.Row
 	p, err := rolls.Open[Person](people, personLabel(row.No), r.Body)
@@ -157,6 +159,7 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	return row.voter(people)
 }
 
+// loadVoterRow reads one voter's row, or returns errNoVoter.
 func takeVoter[R voterRow | voterWithPerson](q *gorm.DB, number, no string) (R, error) {
 	return db.One[R](q.Where("poll = ? AND no = ?", number, no), "the voter", errNoVoter(no))
 }

@@ -28,6 +28,7 @@ func selectUnfinishedSheets(tx *gorm.DB, number string, voted bool) *gorm.DB {
 		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?", voted)
 }
 
+// decryptSheets runs query, and returns its sheets decrypted and in the order of voters.
 func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	var rows []sheetRow
 	if err := query.Order("voter").Find(&rows).Error; err != nil {

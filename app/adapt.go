@@ -16,7 +16,7 @@ type storeReader struct {
 	clock *clock
 }
 
-// NextDue implements server.Reader.
+// NextDue returns the earliest time after the current case time at which an open task or wait is due, and false if there is none.
 func (r storeReader) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.clock.Now())
 }
@@ -28,7 +28,7 @@ type storeWriter struct {
 	kinds procedureSet
 }
 
-// StartCase implements cases.Commands. It adds the prefix of the case number from the catalogue.
+// StartCase stores the filing of a new case, numbered with the prefix of its procedure. It implements cases.Commands.
 func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{
@@ -36,7 +36,7 @@ func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Comma
 	})
 }
 
-// SaveCalendarYear implements admin.People. Open cases then recompute their provisional deadlines.
+// SaveCalendarYear stores a year's holidays, and signals open cases to recompute their provisional deadlines.
 func (p storeWriter) SaveCalendarYear(ctx context.Context, table calendar.YearTable) error {
 	if _, err := p.Store.SaveCalendarYear(ctx, table); err != nil {
 		return err

@@ -34,7 +34,7 @@ type Parts struct {
 	Worker bool // cases and housekeeping
 	Demo   *Demo
 	Logger *slog.Logger
-	// Traces gets the spans of the program. nil: those that the environment asks for.
+	// Traces receives the spans of the program. If it is nil, the environment configures tracing.
 	Traces trace.TracerProvider
 	// Procedures are added to those of the catalogue.
 	Procedures []Procedure
@@ -54,8 +54,8 @@ type Demo struct {
 
 // App is a running program.
 type App struct {
-	Addr    string // of the API, once it runs
-	Base    string // its base path, or ""
+	Addr    string // the address of the API, once it listens
+	Base    string // the base path of the site, or ""
 	Metrics string // the address of the metrics listener, or ""
 	Store   *stores.Store
 
@@ -65,7 +65,7 @@ type App struct {
 	jobs        jobs.Runner
 	resources   []resource
 	failed      chan error
-	faults      *faults.Faults // only of a demonstration
+	faults      *faults.Faults // nil except in a demonstration
 }
 
 type resource struct {
@@ -73,6 +73,7 @@ type resource struct {
 	close func(context.Context) error
 }
 
+// onClose registers f to be called by Close.
 func (a *App) onClose(name string, f func(context.Context) error) {
 	a.resources = append(a.resources, resource{name, f})
 }
@@ -92,6 +93,7 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 	return a, nil
 }
 
+// start opens the database and the engine and builds the modules. It then starts the workers, jobs and listeners that p selects.
 func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := a.setUpTelemetry(ctx, cfg, p); err != nil {
 		return err
@@ -150,9 +152,9 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	hands := &workers{}
+	pool := &workers{}
 	if p.Demo != nil {
-		a.faults = faults.New(plant{hands, cases})
+		a.faults = faults.New(plant{pool, cases})
 	}
 	var fallback *fallbackSweep
 	if p.Server {
@@ -167,7 +169,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		return err
 	}
 	if p.Worker {
-		if err := a.startWorkers(ctx, c, clients{cases, sweeps}, hands, eng); err != nil {
+		if err := a.startWorkers(ctx, c, clients{cases, sweeps}, pool, eng); err != nil {
 			return err
 		}
 	}
@@ -186,7 +188,8 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	return a.serveAPI(cfg, api)
 }
 
-// openStore opens the database, and loads the released calendars and the definitions that districts have published.
+// openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts have
+// published, and brings the index of forms and the registers up to date.
 func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	names := map[procedure.Kind]string{}
 	for _, c := range a.kinds.all() {
@@ -202,6 +205,7 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
 }
 
+// serveAPI listens on the configured address, sets a.Addr and serves api in the background.
 func (a *App) serveAPI(cfg config.Config, api *server.Server) error {
 	listener, err := listen(cfg.Listen)
 	if err != nil {
@@ -228,6 +232,7 @@ func (a *App) fail(err error) {
 	}
 }
 
+// listen opens a TCP listener. If the address is in use, the error says how to choose another.
 func listen(address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	switch {

@@ -23,7 +23,7 @@ func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc)
 	}
 	var numbers []string
 	for _, d := range running {
-		if !d.Deadline.Deadline.Provisional || slices.Contains(numbers[max(0, len(numbers)-1):], d.Case) { // they come case by case
+		if !d.Deadline.Deadline.Provisional || slices.Contains(numbers[max(0, len(numbers)-1):], d.Case) { // the list is grouped by case
 			continue
 		}
 		if _, moves, err := d.Recompute(cal); err != nil {

@@ -92,7 +92,7 @@ func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
 	return k.Case(time.Now()), err
 }
 
-// Jump moves the demo's time forward and wakes every open case.
+// Jump moves the demo's time forward, signals every open case and returns the new mapping.
 func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	k.mu.Lock()
 	next := procedure.Clock{Since: time.Now(), At: to, Speed: k.mapping.Speed}
@@ -100,6 +100,7 @@ func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error)
 	return next, k.saveAndSignal(ctx, next)
 }
 
+// saveAndSignal stores a new mapping of the demo's clock, puts it in force and sends it to every open case.
 func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	text, err := json.Marshal(next)
 	if err != nil {
@@ -147,8 +148,8 @@ func (k *clock) fromDatabase(t time.Time) time.Time {
 // demoClock is the clock as the API moves it. With each jump it does the periodic work that would have run in the skipped time.
 type demoClock struct{ *services }
 
-// Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods and
-// has the detectors run.
+// Jump moves the demo's time forward. It first delivers the waiting reminders, which the jump would make outdated. Afterwards it
+// erases expired personal data and schedules a run of the detectors.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
 		c.runSkippedJob(ctx, c.queueDigests)
@@ -166,7 +167,7 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 // fromEngine converts engine time to case time.
 func (k *clock) fromEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
 
-// runSkippedJob runs a job's work for a jump. A failure does not fail the jump: the job's next run retries it.
+// runSkippedJob runs a periodic job that a jump of the clock skips. An error is only logged: the job's next run retries the work.
 func (c demoClock) runSkippedJob(ctx context.Context, run func(context.Context) error) {
 	if err := run(ctx); err != nil {
 		c.log.WarnContext(ctx, "a job failed in a jump of the clock", "error", err)

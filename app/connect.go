@@ -26,7 +26,8 @@ func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *s
 	return eng, eng.EnableSearch(ctx, cfg.TemporalNamespace)
 }
 
-// connect dials the engine of the cases, and refuses a payload key that cannot read them.
+// connect dials the namespace of the cases and returns its client and an inspector. It returns an error if the namespace is
+// missing, or if the payload key cannot decrypt the cases.
 func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *engine.Inspector, error) {
 	cases, err := a.dial(cfg, cfg.TemporalNamespace)
 	if err != nil {
@@ -63,7 +64,8 @@ func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
 
 const engineCheckEvery = 10 * time.Second
 
-// watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
+// watchEngine starts a job that stops the program if its engine was replaced, or its database has moved to another engine.
+// Two engines must not run one case.
 func (a *App) watchEngine(cfg config.Config, s *stores.Store, m *engine.Inspector) {
 	a.startJobs(jobs.Job{Name: "engine-identity", Title: "核对流程引擎", Every: engineCheckEvery, Run: func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)

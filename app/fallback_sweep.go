@@ -22,7 +22,7 @@ type fallbackSweep struct {
 	run    func(ctx context.Context) error
 	runs   func(ctx context.Context) ([]ops.Run, error)
 	log    *slog.Logger
-	ping   func(ctx context.Context) error // of the engine; optional
+	ping   func(ctx context.Context) error // pings the engine; optional
 	down   bool                            // the last ping failed
 
 	ctx  context.Context // ends when the program closes
@@ -30,7 +30,7 @@ type fallbackSweep struct {
 	wait sync.WaitGroup
 	mu   sync.Mutex // one sweep at a time
 
-	jumps atomic.Int64 // of the clock
+	jumps atomic.Int64 // counts the jumps of the demo's clock
 }
 
 // A server sweeps after fallbackAfter without a sweep, and then every fallbackEvery until another process does. fallbackAfter exceeds
@@ -51,6 +51,7 @@ func newFallbackSweep(
 	return l
 }
 
+// job returns the periodic job that calls sweepIfNeeded.
 func (l *fallbackSweep) job() jobs.Job {
 	w := &sweepTimer{since: time.Now(), limit: fallbackAfter}
 	run := func(ctx context.Context) error { return l.sweepIfNeeded(ctx, w) }
@@ -71,6 +72,7 @@ func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error 
 	return errors.Join(failure, err)
 }
 
+// pingEngineForChange pings the engine, updates l.down and reports whether it has changed.
 func (l *fallbackSweep) hasEngineStatusChanged(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
@@ -104,6 +106,7 @@ func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
 // afterJumpDelay lets the cases record what has become due in a jump of the clock. Until then they would look overdue.
 const afterJumpDelay = 3 * time.Second
 
+// sweepAfterJump runs the detectors in the background after afterJumpDelay, unless the clock has jumped again by then.
 func (l *fallbackSweep) sweepAfterJump() {
 	jump := l.jumps.Add(1)
 	l.wait.Go(func() {
@@ -159,6 +162,7 @@ func (w *sweepTimer) isDue(last, now time.Time) bool {
 	return now.Sub(w.since) >= w.limit
 }
 
+// noteOwnSweep restarts the timer with the shorter limit fallbackEvery, after this server has swept.
 func (w *sweepTimer) noteOwnSweep(last, now time.Time) {
 	w.last, w.since, w.limit = last, now, fallbackEvery
 }

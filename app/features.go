@@ -64,8 +64,8 @@ func (c *services) catalog() []procedure.Procedure {
 	return all
 }
 
-// startModules assembles the modules, unlocks the database with the installation's secret, and starts them. In this order: the stores of
-// the features say what has to be encrypted.
+// startModules assembles the modules, unlocks the database with the installation's secret, encrypts what is still in plain text,
+// and starts the modules. The order matters: the stores of the features declare what has to be encrypted.
 func (a *App) startModules(ctx context.Context, c *services, list []feature) error {
 	if err := c.assemble(list); err != nil {
 		return err
@@ -97,6 +97,7 @@ func errMissingFeature() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "feature.missing", "本系统没有安装办理这类事项所需的功能，请联系系统管理员")
 }
 
+// blockAllAnswers blocks every answer of a task with the error that its feature is missing.
 func blockAllAnswers(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	all := map[procedure.Answer]cases.Blocker{}
 	for _, o := range t.Options {

@@ -28,7 +28,7 @@ func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
 	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
 }
 
-// Forecast implements caseapi.Forecaster.
+// Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers. It stores nothing.
 func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
 	if err := f.waitForTurn(ctx); err != nil {
 		return out, err
@@ -54,7 +54,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
 		return out, err
 	}
-	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version { // it starts with the text of its filing
+	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version { // the case was migrated
 		p, err := f.store.Published(ctx, filing.Kind, version)
 		if p == nil {
 			return out, cmp.Or[error](err, forecast.ErrDiffers)
@@ -72,7 +72,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	return forecast.Of(ctx, c, f.clock.Now(), assumed)
 }
 
-// Rehearse implements definitions.Rehearser.
+// Rehearse simulates one path through a definition, starting at from, and returns the resulting events as a diary.
 func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
 	if err := f.waitForTurn(ctx); err != nil {
 		return nil, err
@@ -87,6 +87,7 @@ func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Defin
 	return forecast.Diary(events), err
 }
 
+// waitForTurn waits until no other simulation runs. The caller releases the turn by receiving from f.turn.
 func (f forecaster) waitForTurn(ctx context.Context) error {
 	select {
 	case f.turn <- struct{}{}:

@@ -17,7 +17,7 @@ import (
 // intakeReader implements catalog.Reads, the read access of intakes.
 type intakeReader struct {
 	*stores.Reader
-	numbers map[string]string // of notices
+	numbers map[string]string // the local numbers of election notices
 
 	// Each feature sets its parts when it is built.
 	polling.Votes
@@ -31,10 +31,10 @@ func newIntakeReader(cfg config.Config, r *stores.Reader) *intakeReader {
 	return &intakeReader{Reader: r, numbers: numbers}
 }
 
-// NoticeNumbers implements electing.Numbers.
+// NoticeNumbers returns the local numbers of election notices, from the settings.
 func (r *intakeReader) NoticeNumbers() map[string]string { return r.numbers }
 
-// UnitsAt implements procedure.Units.
+// UnitsAt returns the codes of a district's enabled units of one level.
 func (r *intakeReader) UnitsAt(ctx context.Context, district string, level procedure.Level) ([]string, error) {
 	all, err := r.Units(ctx)
 	return unitsAt(all, district, level), err
@@ -43,7 +43,7 @@ func (r *intakeReader) UnitsAt(ctx context.Context, district string, level proce
 // unitsAt returns the codes of a district's enabled units of one level, which new applications may name.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
 	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
-		district = all[i].District // of a case that a street filed while it was its own district
+		district = all[i].District // a street filed the case while it was its own district
 	}
 	codes := []string{}
 	for _, u := range all {
@@ -54,7 +54,7 @@ func unitsAt(all []record.Unit, district string, level procedure.Level) []string
 	return codes
 }
 
-// CommunitiesOf implements procedure.Units.
+// CommunitiesOf returns the codes of the enabled communities of a street, or of the street into which it was merged.
 func (r intakeReader) CommunitiesOf(ctx context.Context, street string) ([]string, error) {
 	all, err := r.Units(ctx)
 	return communitiesOf(all, street), err
@@ -70,7 +70,7 @@ func communitiesOf(all []record.Unit, street string) (codes []string) {
 	return codes
 }
 
-// MergedInto implements procedure.Merges.
+// MergedInto returns the codes of the units that were merged into unit.
 func (r *intakeReader) MergedInto(ctx context.Context, unit string) (codes []string, err error) {
 	all, err := r.Units(ctx)
 	for _, u := range all {
@@ -81,13 +81,13 @@ func (r *intakeReader) MergedInto(ctx context.Context, unit string) (codes []str
 	return codes, err
 }
 
-// Successors implements procedure.Merges.
+// Successors returns the codes with each merged unit replaced by the unit into which it was merged, without duplicates.
 func (r *intakeReader) Successors(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)
 	return record.TreeOf(all).Successors(codes), err
 }
 
-// UnitNames implements procedure.Units.
+// UnitNames returns the name of each unit, or its code if the unit is unknown.
 func (r *intakeReader) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)
 	names := slices.Clone(codes)
@@ -99,7 +99,7 @@ func (r *intakeReader) UnitNames(ctx context.Context, codes ...string) ([]string
 	return names, err
 }
 
-// CurrentList implements procedure.Lists.
+// CurrentList returns the list of community work that is in force in a district, or an empty list if there is none.
 func (r *intakeReader) CurrentList(ctx context.Context, district string) (procedure.List, error) {
 	owner, err := r.ListOwner(ctx, district)
 	if err != nil {
@@ -112,7 +112,7 @@ func (r *intakeReader) CurrentList(ctx context.Context, district string) (proced
 	return procedure.List{Brought: v.HasImportedItems(), Items: v.Items}, err
 }
 
-// Filed implements procedure.Cases.
+// Filed returns the state, form and number of reapplications of a case, or nil if there is no such case. It checks no permission.
 func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, number)
 	if procedure.IsNotFound(err) {

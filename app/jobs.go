@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/telemetry"
 )
 
+// startJobs runs periodic jobs in the background until the program closes.
 func (a *App) startJobs(list ...jobs.Job) {
 	stop := a.jobs.Start(list...)
 	a.onClose("jobs", func(context.Context) error { stop(); return nil })

@@ -42,6 +42,7 @@ func (k procedureSet) findStage(kind procedure.Kind, name string) (procedure.Sta
 	return k.find(kind).Stage(name)
 }
 
+// find returns the procedure of a kind, or the zero value if there is none.
 func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
 	all := k.all()
 	i := slices.IndexFunc(all, func(p procedure.Procedure) bool { return p.Kind == kind })

@@ -24,17 +24,17 @@ import (
 
 // This file gives the commands of internal/maintenance the parts of the program that they need, and runs the periodic ones.
 
-// Recover is repair.Recover with the program's workflows and features.
+// Recover rebuilds open cases in the engine from their records. It calls repair.Recover with the program's workflows and features.
 func Recover(ctx context.Context, cfg config.Config, out io.Writer, o repair.RecoverOptions) error {
 	return repair.Recover(ctx, cfg, withRepairer, out, o)
 }
 
-// Move is move.Run with the program's workflows and features.
+// Move moves a data folder to a cluster. It calls move.Run with the program's workflows and features.
 func Move(ctx context.Context, cfg config.Config, out io.Writer, o move.Options) error {
 	return move.Run(ctx, cfg, move.Deps{OpenStore: openWithFeatures, Repairer: withRepairer}, out, o)
 }
 
-// RetireKeys is keys.Retire with the program's workflows and features.
+// RetireKeys re-encrypts stored data and retires the former keys. It calls keys.Retire with the program's workflows and features.
 func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, name string, dry bool) error {
 	if err := registerFeatures(s); err != nil {
 		return err
@@ -42,7 +42,7 @@ func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores
 	return keys.Retire(ctx, out, cfg, s, withRepairer, name, dry)
 }
 
-// VerifyResults is integrity.VerifyResults with what the intakes of purchases read.
+// VerifyResults reports the cases whose results break a rule. It calls integrity.VerifyResults with read access to contracts.
 func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, cfg config.Config) error {
 	return integrity.VerifyResults(ctx, out, s, cfg.Keys(), &intakeReader{Reader: s.Reader(), Books: purchases.Books(s.Reader())})
 }
@@ -65,7 +65,8 @@ func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, er
 	return s, nil
 }
 
-// withRepairer is a repair.Opener. It builds the services of a worker, and starts none.
+// withRepairer opens the database and the engine, builds the modules, calls use with a Repairer and closes everything again.
+// It starts no worker. It is a repair.Opener.
 func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) (err error) {
 	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
@@ -100,8 +101,8 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 
 const restoreCheckEvery = 10 * time.Second
 
-// watchRestores does what the command restore does for a database that was restored with PostgreSQL's own tools. The first check ends
-// before the program allocates any number.
+// watchRestores checks now and then periodically whether the database was restored with PostgreSQL's own tools, and if so skips
+// case numbers as the command restore does. The first check ends before the program allocates any number.
 func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	check := func(ctx context.Context) error {
 		restore, err := s.DetectRestore(ctx, time.Now())

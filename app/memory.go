@@ -32,7 +32,7 @@ const cachedCaseSize = 96 << 10
 func LimitMemory(ctx context.Context, cachedCases int) {
 	l := memoryLimit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
-		l.least = debug.SetMemoryLimit(-1) // only asks
+		l.least = debug.SetMemoryLimit(-1) // a negative value only reads the limit
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
@@ -62,6 +62,7 @@ func paceGC() {
 	debug.SetGCPercent(gcPercent(s[0].Value.Uint64() + s[1].Value.Uint64()))
 }
 
+// gcPercent returns the GOGC value, from 100 to 300, that lets live bytes grow by minHeadroom.
 func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1), 100), 300)) }
 
 // adjustPeriodically raises the limit while garbage collection dominates, and lowers it and releases memory when the program is idle.

@@ -43,6 +43,7 @@ type feature struct {
 	build func(*services) (module.Module, error)
 }
 
+// buildPolls builds the module of polls, and makes its data readable by intakes.
 func (c *services) buildPolls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
 		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.signal, CheckpointDirs: c.cfg.CheckpointDirs(),
@@ -56,6 +57,7 @@ func (c *services) buildPolls() (module.Module, error) {
 	return m, err
 }
 
+// buildElections builds the module of elections, and makes its data readable by intakes.
 func (c *services) buildElections() (module.Module, error) {
 	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.intakeReads, Proxies: c.proxies,
 		Clock: c.clock, Logger: c.log, Hooks: catalog.ElectionHooks(c.intakeReads)})
@@ -63,6 +65,7 @@ func (c *services) buildElections() (module.Module, error) {
 	return m, nil
 }
 
+// buildPurchases builds the module of purchases, and makes its data readable by intakes.
 func (c *services) buildPurchases() (module.Module, error) {
 	m, reads := purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
 		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,

@@ -22,8 +22,8 @@ const (
 	namespacePollEvery = 200 * time.Millisecond
 )
 
-// ensureNamespace makes the namespace of the housekeeping where it is missing, and waits until the engine serves it. The namespace
-// of the cases is made by the operator, who decides how long histories are kept.
+// ensureNamespace creates the Temporal namespace of the housekeeping if it is missing, and waits until the engine serves it. The
+// operator creates the namespace of the cases, and decides how long its histories are kept.
 func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, namespaceLimit)
 	defer cancel()

@@ -43,6 +43,7 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
+// newNotifying returns the message store and the configured channels, with the functions that send one message synchronously.
 func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
@@ -73,10 +74,11 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 // failedDeliveries reads the deliveries that were given up, for the detector of undelivered messages.
 type failedDeliveries struct{ *stores.Reader }
 
-// maxFailures bounds one sweep; the causes are few: an address, a server.
+// maxFailures limits the deliveries that one sweep reads. They have few causes, such as an address or a server.
 const maxFailures = 5000
 
-// FailedDeliveries implements ops.FailedDeliveries.
+// FailedDeliveries returns at most maxFailures deliveries that were given up. It omits those to residents unless the whole
+// channel has failed.
 func (f failedDeliveries) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, error) {
 	lost, err := f.Undelivered(ctx, maxFailures)
 	list := make([]ops.FailedDelivery, 0, len(lost))

@@ -15,6 +15,7 @@ import (
 	"gongzhi/worker"
 )
 
+// newSweep returns a sweep with the detectors of the core and of all modules.
 func (a *App) newSweep(c *services) *ops.Sweep {
 	s, k := c.store, c.caseClock
 	r := s.Reader()

@@ -19,6 +19,7 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
+// queueDigests queues today's digests once their time has come. It does nothing if this process has already queued them.
 func (c *services) queueDigests(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()
@@ -44,7 +45,7 @@ func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	return c.notifier.FanOutMessages(ctx)
 }
 
-// remindInApp is queueDigests and fanOut for a program without a worker. It makes only in-app deliveries, until no message waits.
+// remindInApp queues digests and news of incidents, and delivers all waiting messages in-app only. It serves a program without a worker.
 func (c *services) remindInApp(ctx context.Context) error {
 	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueDigests(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {

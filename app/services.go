@@ -60,7 +60,7 @@ type services struct {
 	intakeReads *intakeReader
 	forecaster  forecaster
 	notifying   notifyapi.Notifying
-	workplace   *workplace.Link // nil without an app
+	workplace   *workplace.Link // nil without an app in 企业微信 or 钉钉
 	allowed     channel.Allowed // the hosts of outgoing requests
 	caller      *calls.Caller
 	repairer    repair.Repairer
@@ -74,14 +74,14 @@ type services struct {
 	storage         opsapi.Storage
 	temporalConsole func(workflow, run string) string
 	unnamedProxy    rest.UnnamedProxy
-	cheapHashes     bool // of passwords, in a simulation
+	cheapHashes     bool // passwords are hashed at minimal cost, in a simulation
 
 	access   *access.Directory
 	cases    *cases.Service
 	auth     *auth.Service
 	ops      *opsapi.Service
 	features []module.Module
-	missing  map[procedure.Kind]bool // procedures whose feature is not among them
+	missing  map[procedure.Kind]bool // procedures whose feature the program lacks
 	modules  []module.Module         // of the core and of the features
 }
 

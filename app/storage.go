@@ -34,11 +34,11 @@ type storage struct {
 	cfg      config.Config
 	bucket   *blob.Bucket
 	settings keyring.SettingReader
-	maxAge   time.Duration // of the last good backup; 0: any
+	maxAge   time.Duration // how old the last good backup may be; 0: no limit
 	now      func() time.Time
 
 	calls  singleflight.Group
-	probed time.Time // these two only within the call "files"
+	probed time.Time // probed and probe are accessed only within the call "files"
 	probe  opsapi.FilesFigures
 }
 
@@ -66,7 +66,7 @@ func callUntilDone[T any](ctx context.Context, calls *singleflight.Group, name s
 	}
 }
 
-// Files implements opsapi.Storage.
+// Files writes, reads and deletes a small file in the file store, and returns how long that took. It reuses a success for probeValidFor.
 func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
 	return callUntilDone(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
 		began := s.now()
@@ -94,7 +94,8 @@ func (s *storage) filesDir() string {
 	return ""
 }
 
-// Disks implements opsapi.Storage. A missing folder is reported by the probe or the backup that needs it.
+// Disks returns the free and total space under the folders of data, attachments and backups. It omits a missing folder, which the
+// probe or the backup that needs it reports.
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	return callUntilDone(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
 		add := func(place, title, dir string) {
@@ -113,7 +114,7 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	})
 }
 
-// Backup implements opsapi.Storage.
+// Backup returns the age of the last good backup, and whether a backup is overdue or has failed since.
 func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure error) {
 	read := func(setting string) time.Time {
 		text, _, err := s.settings.Setting(ctx, setting)

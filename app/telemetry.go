@@ -31,6 +31,7 @@ type instruments struct {
 	traces   trace.TracerProvider
 }
 
+// setUpTelemetry sets the program's logger, and its metrics and traces if they are configured.
 func (a *App) setUpTelemetry(ctx context.Context, cfg config.Config, p Parts) error {
 	if cfg.MetricsListen != "" {
 		a.instruments.measures = telemetry.NewMeasures()
@@ -155,6 +156,7 @@ func databaseMetrics(s *stores.Store, k *clock) telemetry.Source {
 	}}
 }
 
+// reportDetectorRuns sets the gauges of each detector's last run.
 func reportDetectorRuns(ctx context.Context, s *stores.Store, k *clock, say setGauge) error {
 	runs, err := s.Runs(ctx)
 	for _, r := range runs {
@@ -167,6 +169,7 @@ func reportDetectorRuns(ctx context.Context, s *stores.Store, k *clock, say setG
 	return err
 }
 
+// reportDeliveries sets the gauges of the outbox and of the deliveries in each state.
 func reportDeliveries(ctx context.Context, s *stores.Store, k *clock, now time.Time, say setGauge) error {
 	b, err := s.NotifyBacklog(ctx, notify.Tick{Engine: now, Case: k.Now()})
 	if err != nil {

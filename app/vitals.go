@@ -18,7 +18,7 @@ type vitals struct {
 	cases, sweeps *engine.Inspector
 }
 
-// Queues implements opsapi.Vitals.
+// Queues describes the two task queues: cases and housekeeping.
 func (vitals) Queues() []opsapi.Queue {
 	return []opsapi.Queue{
 		{Name: engine.TaskQueue, Title: "办件", Stops: "办件停在原处，新的操作存着，等有程序时再办"},
@@ -26,7 +26,7 @@ func (vitals) Queues() []opsapi.Queue {
 	}
 }
 
-// Lanes implements opsapi.Vitals.
+// QueueStats returns the backlog and the pollers for each task type of a queue.
 func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) {
 	m := v.cases
 	if queue == worker.Sweeps {
@@ -43,7 +43,7 @@ func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) 
 	return lanes, err
 }
 
-// Database implements opsapi.Vitals.
+// Database returns the database's latency, size and connections, and the backlog of commands and messages.
 func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	var f opsapi.DatabaseFigures
 	asked := time.Now()
@@ -88,7 +88,7 @@ func engineTimeSince(k procedure.Clock, now, at time.Time) time.Duration {
 	return min(span, max(0, now.Sub(k.Since)))
 }
 
-// Engine implements opsapi.Vitals.
+// Engine returns the engine's version and latency, and how long it retains histories.
 func (v vitals) Engine(ctx context.Context) (opsapi.EngineFigures, error) {
 	f := opsapi.EngineFigures{Namespace: v.cases.Namespace()}
 	asked := time.Now()

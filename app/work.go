@@ -27,7 +27,9 @@ import (
 // clients are the connections to the two namespaces.
 type clients struct{ cases, sweeps client.Client }
 
-func (a *App) startWorkers(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
+// startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the workers and their
+// jobs in pool. It then activates this worker version and creates the schedules of messages, housekeeping and sweeps.
+func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool *workers, eng *engine.Engine) error {
 	cfg, s, k := built.cfg, built.store, built.caseClock
 	if err := ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
@@ -49,7 +51,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, hand
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
 	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
-	hands.create = func() []runner {
+	pool.create = func() []runner {
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
 		h := worker.Housekeeping(c.sweeps, o, chores, watch, batches, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
@@ -57,10 +59,10 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, hand
 		a.kinds.registerWorkflows(w)
 		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}
 	}
-	if err := hands.Start(); err != nil {
+	if err := pool.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)
 	}
-	a.onClose("workers", func(context.Context) error { hands.Stop(); return nil })
+	a.onClose("workers", func(context.Context) error { pool.Stop(); return nil })
 	if err := a.activateWorkerVersion(ctx, cfg, c); err != nil {
 		return err
 	}
@@ -72,6 +74,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, hand
 	return nil
 }
 
+// workerJobs returns the periodic jobs that run beside the workers: they send messages, queue digests and trigger housekeeping.
 func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: notifyEvery, Rarely: promptedScheduleEvery}
 	messages.Due = func(ctx context.Context) (bool, error) {

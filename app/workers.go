@@ -40,7 +40,7 @@ type workers struct {
 	running []runner
 }
 
-// Start implements faults.Plant.
+// Start creates and starts the workers. It does nothing if they are running, or if the program has none.
 func (c *workers) Start() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,7 +57,7 @@ func (c *workers) Start() error {
 	return nil
 }
 
-// Stop implements faults.Plant.
+// Stop stops the running workers, the last one first.
 func (c *workers) Stop() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -71,6 +71,7 @@ func (c *workers) stopLocked() {
 	c.running = nil
 }
 
+// plant gives the injected faults of a demonstration control of the workers and the engine.
 type plant struct {
 	*workers
 	cases client.Client
@@ -78,7 +79,7 @@ type plant struct {
 
 var _ faults.Plant = plant{}
 
-// End implements faults.Plant.
+// End terminates the workflow of a case directly in the engine.
 func (p plant) End(ctx context.Context, number string) error {
 	return p.cases.TerminateWorkflow(ctx, procedure.WorkflowID(number), "", "演示故障：在引擎里被结束")
 }

@@ -15,6 +15,7 @@ func (s *Server) getClock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockV
 	return s.clockView(ctx, s.Clock.Mapping())
 }
 
+// clockView returns the current case time and, in a demo, the next due time.
 func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[ClockView], error) {
 	view := ClockView{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1), Virtual: s.DemoClock != nil}
 	if !view.Virtual {
@@ -41,6 +42,7 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 // end.
 const longestJump = 400 * 24 * time.Hour
 
+// jumpClock advances the demo's clock to a time or to the next due time, and notifies the live streams. In production it returns not found.
 func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
 		return nil, procedure.ErrNotFound

@@ -20,6 +20,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// newSchemaRegistry returns the registry of OpenAPI schemas, with the names and aliases that the modules declare.
 func newRegistry(modules []module.Module) huma.Registry {
 	prefixes := map[string]string{rest.PackageOf[procedure.Procedure](): "Procedure", rest.PackageOf[calendar.Calendar](): "Calendar"}
 	names := map[reflect.Type]string{}
@@ -62,7 +63,8 @@ var pinnedNames = map[string]string{
 	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer",
 }
 
-// schemaName keeps types of the same name in different packages apart: record.Stage is Stage, procedure.Stage is ProcedureStage.
+// schemaName returns the OpenAPI name of a type. Its package's prefix separates types of the same name: record.Stage is Stage,
+// procedure.Stage is ProcedureStage.
 func schemaName(prefixes map[string]string, t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	for t.Kind() == reflect.Pointer {

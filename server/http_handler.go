@@ -55,6 +55,7 @@ func (s *Server) buildHandler() http.Handler {
 	return s.Site.Mount(s.withObservation(csrf.Handler(mux)))
 }
 
+// findPageHandler returns the handler of the server-rendered page for a request, or nil. A page whose Claims accepts the request is preferred.
 func (s *Server) findPageHandler(r *http.Request) (handler http.Handler) {
 	for _, p := range s.pages {
 		switch {
@@ -114,6 +115,7 @@ func (s *Server) withObservation(next http.Handler) http.Handler {
 	})
 }
 
+// handlePanic logs a handler's panic, and responds with 500 unless the response has begun. It panics again with http.ErrAbortHandler.
 func (s *Server) handlePanic(ctx context.Context, c *recordingWriter, v any) {
 	if v == http.ErrAbortHandler {
 		panic(v)
@@ -164,11 +166,12 @@ func (c *recordingWriter) Write(b []byte) (int, error) {
 // Unwrap lets http.ResponseController reach the connection.
 func (c *recordingWriter) Unwrap() http.ResponseWriter { return c.ResponseWriter }
 
-// Flush serves callers that know only http.Flusher.
+// Flush sends buffered data to the client. It exists for callers that know only http.Flusher.
 func (c *recordingWriter) Flush() {
 	_ = http.NewResponseController(c.ResponseWriter).Flush() // nothing to do when it cannot
 }
 
+// serveConsoleOr404 serves the console for a path without a route. It responds with 404 below /api/, or if there is no console.
 func (s *Server) noRoute(g *gin.Context) {
 	if s.Console == nil || strings.HasPrefix(g.Request.URL.Path, "/api/") {
 		rest.NewProblem(http.StatusNotFound, "route.not_found", "没有这个地址。").Write(g.Writer)

@@ -79,6 +79,7 @@ func caseNumbers(changes []StreamChange) []string {
 	return numbers
 }
 
+// stream sends live updates as server-sent events, starting after Last-Event-ID if the client gives one.
 func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, error) {
 	from := int64(-1)
 	if in.LastEventID != "" {
@@ -116,6 +117,8 @@ type liveStream struct {
 	countsStale bool
 }
 
+// run replays the changes after the ID from, unless it is negative. It then sends updates and heartbeats until the subscription,
+// the session or ctx ends.
 func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
 	if err := l.out.comment("ok"); err != nil {
 		return err
@@ -236,6 +239,7 @@ type eventWriter struct {
 
 func (k eventWriter) comment(text string) error { return k.flush(fmt.Appendf(nil, ": %s\n\n", text)) }
 
+// writeEvent sends one event with JSON data. An id of 0 is omitted.
 func (k eventWriter) event(id int64, name string, data any) error {
 	raw, err := json.Marshal(data)
 	if err != nil {
@@ -248,6 +252,7 @@ func (k eventWriter) event(id int64, name string, data any) error {
 	return k.flush(fmt.Appendf(b, "event: %s\ndata: %s\n\n", name, raw))
 }
 
+// writeAndFlush sends b to the client within writeTimeout.
 func (k eventWriter) flush(b []byte) error {
 	// A writer that cannot set a deadline, as in a test, is not slow either.
 	if err := k.c.SetWriteDeadline(k.now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {

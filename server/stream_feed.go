@@ -29,6 +29,7 @@ func newFeed(ctx context.Context, news News) (*feed, error) {
 	return &feed{news: news, lastChange: lastChange, lastMessage: lastMessage}, nil
 }
 
+// nextNotifiedUsers returns the users who have received in-app messages since the last call.
 func (f *feed) nextNotifiedUsers(ctx context.Context) (map[string]bool, error) {
 	users, last, err := f.news.MessagesAfter(ctx, f.lastMessage)
 	if err != nil {

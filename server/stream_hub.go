@@ -110,7 +110,7 @@ func (h *hub) close() {
 	}
 }
 
-// poll reads new changes until its context ends.
+// poll periodically reads new changes and messages and broadcasts them. When ctx ends it closes done.
 func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 	defer close(done)
 	tick := time.NewTicker(h.interval)
@@ -139,6 +139,7 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 	}
 }
 
+// broadcast sends an update to every stream, and drops a stream whose buffer is full.
 func (h *hub) broadcast(n update) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -41,6 +41,7 @@ func Handler(rebase func(page []byte) []byte) http.Handler {
 	return handler(files, rebase)
 }
 
+// newHandler returns the handler that Handler describes, for the given files.
 func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
@@ -80,8 +81,8 @@ func isPage(name string) bool {
 	return path.Ext(name) == "" || strings.Contains(name, "/")
 }
 
-// opensTask reports whether an address is a message's link to a task, or where 企业微信 or the identity provider returns on the way to one. These
-// get a light page, which asks again with "console" if the screen is wide or the task needs more than it has.
+// opensTask reports whether an address is a message's link to a task, or the page to which 企业微信 or the identity provider redirects
+// after a sign-in. These get the light task page, which reloads with the parameter "console" if it needs the full console.
 func opensTask(name string, query url.Values) bool {
 	task := path.Dir(name) == "cases" && query.Has("act")
 	return (task || name == "login/workplace" || name == "login/sso") && !query.Has("console")
@@ -97,7 +98,7 @@ func preloadCase(h http.Header, page string) {
 	}
 }
 
-// serveFile writes one file; it returns false when there is none.
+// serveFile sends one file with its caching headers, precompressed if the client accepts that. It returns false if there is no such file.
 func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, rebase func([]byte) []byte) bool {
 	info, err := fs.Stat(files, name)
 	if err != nil || info.IsDir() {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/server"
 )
 
-// The faults. All but Workers and Detector are of one case.
+// The faults. All but Workers and Detector affect one case.
 const (
 	Record   = "record"   // the case's activities fail, so its workflow cannot record events
 	Code     = "code"     // its workflow panics when the clock jumps
@@ -32,7 +32,7 @@ func appliesToOneCase(name string) bool { return name != Detector && name != Wor
 
 // Plant controls the engine and the workers of a demonstration.
 type Plant interface {
-	// End ends a case in the engine.
+	// End terminates the workflow of a case.
 	End(ctx context.Context, number string) error
 	// Start starts the workers, Stop stops them. Both may be repeated.
 	Start() error
@@ -54,14 +54,15 @@ func New(p Plant) *Faults {
 	return &Faults{plant: p, short: map[string]bool{}, seen: map[string]bool{}}
 }
 
-// Faults implements server.Faults.
+// Faults returns the faults that are injected now.
 func (f *Faults) Faults() []server.Fault {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.on)
 }
 
-// SetFault implements server.Faults.
+// SetFault injects a fault, or clears it if on is false. The fault Engine terminates a workflow and cannot be cleared; the fault
+// Workers stops or restarts the workers. It refuses an unknown fault, and a case number that is missing or superfluous.
 func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	i := slices.IndexFunc(titles, func(t struct{ name, title string }) bool { return t.name == x.Fault })
 	if i < 0 {
@@ -89,6 +90,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	return f.plant.Start()
 }
 
+// set adds x to the injected faults, or removes it.
 func (f *Faults) set(x server.Fault, on bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

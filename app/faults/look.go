@@ -28,7 +28,7 @@ type failingDetector struct {
 	faults *Faults
 }
 
-// Detect implements ops.Detector.
+// Detect returns an error while the fault Detector is injected, and otherwise runs the wrapped detector.
 func (b failingDetector) Detect(ctx context.Context, now time.Time) ([]ops.Finding, error) {
 	if b.faults.isInjected(Detector, "") {
 		return nil, errors.New("演示故障：检测失败")
@@ -45,7 +45,7 @@ type displays struct {
 	faults *Faults
 }
 
-// OpenDisplays implements ops.Displays.
+// OpenDisplays returns the notices on display, with an earlier last day for those that the fault Notice affects.
 func (d displays) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	list, err := d.Displays.OpenDisplays(ctx)
 	for i := range list {
@@ -58,10 +58,11 @@ func (d displays) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 
 const missingNoticeDays = 3
 
+// shortenDisplay returns the day missingNoticeDays before until, or until itself if it is not a date.
 func shortenDisplay(until string) string {
 	day, err := calendar.ParseDate(until)
 	if err != nil {
-		return until // it stays, or the detector says what is wrong
+		return until // the detector reports the invalid date
 	}
 	return day.AddDays(-missingNoticeDays).String()
 }
@@ -96,7 +97,7 @@ type refusingSender struct {
 	faults *Faults
 }
 
-// Send implements notify.Sender.
+// Send returns a permanent error for each message about a case with the fault Delivery, and sends the other messages.
 func (r refusingSender) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var rest []notify.Parcel

@@ -19,7 +19,7 @@ type faultInterceptor struct {
 	faults *Faults
 }
 
-// InterceptActivity implements interceptor.WorkerInterceptor.
+// InterceptActivity wraps an activity so that the fault Record makes it fail.
 func (b *faultInterceptor) InterceptActivity(
 	_ context.Context, next interceptor.ActivityInboundInterceptor,
 ) interceptor.ActivityInboundInterceptor {
@@ -42,7 +42,7 @@ func (a *failingActivity) ExecuteActivity(ctx context.Context, in *interceptor.E
 	return a.Next.ExecuteActivity(ctx, in)
 }
 
-// InterceptWorkflow implements interceptor.WorkerInterceptor.
+// InterceptWorkflow wraps a workflow so that the fault Code makes it panic.
 func (b *faultInterceptor) InterceptWorkflow(
 	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
 ) interceptor.WorkflowInboundInterceptor {

@@ -23,6 +23,7 @@ func main() {
 	program.Main(root)
 }
 
+// takeOver routes all work to the workers of this program version.
 func takeOver(c *cobra.Command, _ []string) error {
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {
@@ -35,6 +36,7 @@ func takeOver(c *cobra.Command, _ []string) error {
 	return nil
 }
 
+// runWorker runs a worker until ctx ends.
 func run(ctx context.Context) error {
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {

@@ -42,6 +42,7 @@ func restoreCommand() *cobra.Command {
 	return c
 }
 
+// loadBackupFolder returns a data folder with the settings that a backup or a restore needs.
 func backupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {

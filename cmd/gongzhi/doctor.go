@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/maintenance/doctor"
 )
 
+// configureForFolder points the settings of d at the database, key, attachments and embedded engine of its data folder.
 func configureForFolder(d *doctor.Diagnosis) error {
 	dir, err := filepath.Abs(d.Folder)
 	if err != nil {

@@ -33,7 +33,7 @@ type up struct {
 	accounts     bool
 	demo, past   bool
 	empty        bool
-	use          demo.Use    // of the folder; empty in production
+	use          demo.Use    // what the folder is used for; empty in production
 	playing      atomic.Bool // the demonstration's past cases are still being created
 	now          string
 	speed        int64
@@ -57,6 +57,7 @@ func upCommand() *cobra.Command {
 	return c
 }
 
+// run starts the embedded engine and the program on the data folder, prints the address, and serves until the context ends.
 func (u *up) run(c *cobra.Command) error {
 	ctx, out := c.Context(), c.OutOrStdout()
 	started := time.Now()

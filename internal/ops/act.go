@@ -25,14 +25,14 @@ const (
 // Act is a user's action on an incident itself: Acknowledge, Assign, Comment or Ended. Repairs act on its cases.
 type Act struct {
 	What    string
-	Version int64 // the one the incident was read with
+	Version int64 // the version of the incident that the user read
 	By      string
 	ByName  string
-	To      string // of Assign
+	To      string // for Assign: the assignee
 	ToName  string
 	Text    string
 	At      time.Time
-	Cured   bool // of RemedyResult: the repair was carried out, whether or not it helped
+	Cured   bool // for RemedyResult: the repair was carried out, whether or not it helped
 }
 
 // Error codes of actions on incidents.

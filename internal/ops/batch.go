@@ -81,8 +81,8 @@ type Batch struct {
 	ID            string          `json:"id"`
 	Remedy        Remedy          `json:"remedy"`
 	Label         string          `json:"label"`
-	Details       string          `json:"details,omitempty"` // to whom, how long
-	Chosen        string          `json:"chosen"`            // by which filter, in words
+	Details       string          `json:"details,omitempty"` // the target and the number of days, in words
+	Chosen        string          `json:"chosen"`            // the filter that selected the cases, in words
 	Reason        string          `json:"reason"`
 	State         BatchState      `json:"state" enum:"draft,running,stopped,done"`
 	Version       int64           `json:"version"` // grows with each act: two operators cannot overwrite each other
@@ -92,12 +92,12 @@ type Batch struct {
 	At            time.Time       `json:"at"`
 	Confirmer     string          `json:"confirmer,omitempty"`
 	ConfirmerName string          `json:"confirmer_name,omitempty"`
-	Runner        string          `json:"runner,omitempty"` // in whose name it is done: whoever started or resumed it last
+	Runner        string          `json:"runner,omitempty"` // the user in whose name it runs, who started or resumed it last
 	RunnerName    string          `json:"runner_name,omitempty"`
 	Why           string          `json:"why,omitempty"` // why the program stopped it
 	Counts        BatchCounts     `json:"counts"`
 	History       []Entry         `json:"history"` // oldest first
-	Post          string          `json:"-"`       // of the runner
+	Post          string          `json:"-"`       // the post in which the runner acts
 	Area          string          `json:"-"`       // path of the units that its maker watches over
 	Order         json.RawMessage `json:"-"`
 }
@@ -119,7 +119,7 @@ type BatchAct struct {
 	Version int64 // the version that the user read; ignored if By is empty
 	By      string
 	ByName  string
-	Post    string // in which post, of BatchRun and BatchResume
+	Post    string // for BatchRun and BatchResume: the post in which the user acts
 	Text    string
 	At      time.Time
 }
@@ -166,6 +166,7 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 	return b, nil
 }
 
+// confirm records the second person's approval of a draft. It refuses the batch's author, and a batch that needs no approval or has one.
 func (b *Batch) confirm(a BatchAct) error {
 	switch {
 	case !b.Second:
@@ -179,6 +180,8 @@ func (b *Batch) confirm(a BatchAct) error {
 	return b.requireState(BatchDraft)
 }
 
+// start sets a draft or a stopped batch running in the name of a.By. It refuses if a required approval is missing, if a.By gave that
+// approval, or if no item is left.
 func (b *Batch) start(a BatchAct) error {
 	from := BatchDraft
 	if a.What == BatchResume {

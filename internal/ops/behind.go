@@ -14,8 +14,8 @@ import (
 // histories of all cases in every sweep would be too slow. But such an engine has lost the events that were recorded last, so the cases
 // that changed last are compared, and more only if one of them differs.
 const (
-	leastCompared = 10   // whenever they changed
-	usualCompared = 100  // of those that changed since the last sweep
+	leastCompared = 10   // are always compared, however long ago they changed
+	usualCompared = 100  // at most, among the cases that changed since the last sweep
 	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
@@ -86,6 +86,7 @@ func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (number
 	return numbers, nil
 }
 
+// loadLastSuccess returns when this detector last ran to its end, or the zero time.
 func (d Differing) loadLastSuccess(ctx context.Context) (time.Time, error) {
 	runs, err := d.Record.Runs(ctx)
 	return lastSuccess(runs, Disagree), err

@@ -20,10 +20,10 @@ type ChildDetector struct {
 	Tasks FailedChildren
 }
 
-// Kind implements Detector.
+// Kind returns ChildFailed.
 func (ChildDetector) Kind() Kind { return ChildFailed }
 
-// Detect implements Detector: one finding for each case and holder, however many of its linked cases have failed.
+// Detect returns one finding for each case and holder that must decide about failed linked cases, however many have failed.
 func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.FailedChildTasks(ctx)
 	if err != nil {

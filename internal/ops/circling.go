@@ -19,7 +19,7 @@ type Circle struct {
 	Who      string // who is responsible now
 	From, To string // stages
 	Times    int
-	Since    time.Time // the first time
+	Since    time.Time // when the case was first returned
 }
 
 // Circles reads what CirclingDetector needs.
@@ -28,7 +28,7 @@ type Circles interface {
 	Circles(ctx context.Context, least int) ([]Circle, error)
 }
 
-// CirclingDetector finds cases that go back and forth (反复退回).
+// CirclingDetector finds open cases that are returned repeatedly between the same two stages (反复退回).
 type CirclingDetector struct {
 	Cases  Circles
 	Stages Stages
@@ -37,10 +37,10 @@ type CirclingDetector struct {
 // minCircles is how often a case must have been sent back between the same two stages.
 const minCircles = 3
 
-// Kind implements Detector.
+// Kind returns Circling.
 func (CirclingDetector) Kind() Kind { return Circling }
 
-// Detect implements Detector.
+// Detect returns a finding for each open case and pair of stages between which the case was returned at least minCircles times.
 func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	circles, err := d.Cases.Circles(ctx, minCircles)
 	if err != nil {

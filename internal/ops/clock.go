@@ -47,7 +47,7 @@ type ClockDetector struct {
 	Procedures func() []procedure.Procedure
 }
 
-// Kind implements Detector.
+// Kind returns Clock.
 func (ClockDetector) Kind() Kind { return Clock }
 
 // Keys of Finding.Facts for a defective notice: its code, its title, and for how many days it must be displayed from
@@ -58,7 +58,8 @@ const (
 	FactLeast  = "least"
 )
 
-// Detect implements Detector.
+// Detect returns a finding for each notice of an open case that is displayed too briefly, and for each required notice that is
+// missing although the step that needs it has begun.
 func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	cal, err := d.Displays.Calendar(ctx, "")
 	if err != nil {
@@ -68,7 +69,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 	if err != nil {
 		return nil, err
 	}
-	// The newest notice of its kind counts: what was too short is mended by publishing it again for long enough.
+	// Only the newest notice of a kind counts, because republishing for long enough repairs a short display.
 	newest := map[[2]string]int{}
 	for i, n := range all {
 		newest[[2]string{n.Case, n.What}] = i

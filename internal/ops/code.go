@@ -21,7 +21,7 @@ type Failing struct {
 	Titles Titles
 }
 
-// Kind implements Detector.
+// Kind returns Code.
 func (Failing) Kind() Kind { return Code }
 
 var causeTitles = map[string]string{
@@ -34,7 +34,7 @@ var causeTitles = map[string]string{
 // are grouped by the engine's name for the cause alone.
 const maxDescribed = 200
 
-// Detect implements Detector.
+// Detect returns one finding for each distinct error of failing workflows, with the cases that it stops.
 func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	problems, err := d.Inspector.Problems(ctx)
 	if err != nil {

@@ -25,9 +25,9 @@ type Differing struct {
 	Record interface {
 		CountOpen(ctx context.Context) (int64, error)
 		EachOpenCase(ctx context.Context, f func(record.Opened)) error
-		// Standing returns the stored state of a case, or "" if there is none.
+		// CaseState returns the stored state of a case, or "" if there is none.
 		CaseState(ctx context.Context, number string) (procedure.CaseState, error)
-		// StandingCauses returns the causes of the incidents of a kind that are unresolved, or were closed by hand
+		// PersistingCauses returns the causes of the incidents of a kind that are unresolved, or were closed by hand
 		// while the cause persisted.
 		PersistingCauses(ctx context.Context, kind Kind) ([]string, error)
 		Runs(ctx context.Context) ([]Run, error)
@@ -42,16 +42,17 @@ type Differing struct {
 	Compare     func(ctx context.Context, number string) (record.Drift, error)
 	LastChanged func(ctx context.Context, limit int) ([]record.Opened, error)
 	Titles      Titles
-	Case        func(engine time.Time) time.Time
+	Case        func(engine time.Time) time.Time // converts engine time to case time
 }
 
-// Kind implements Detector.
+// Kind returns Disagree.
 func (Differing) Kind() Kind { return Disagree }
 
 // maxDiffering bounds how many cases get incidents of their own. More of them share one.
 const maxDiffering = 50
 
-// Detect implements Detector. The lists of open cases may be slightly stale, so each case in doubt is checked again by itself.
+// Detect returns a finding for each case about which the engine and the store differ; beyond maxDiffering, cases share one.
+// The lists of open cases may be slightly stale, so up to maxDiffering suspected cases are checked again individually.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	known, err := d.Record.PersistingCauses(ctx, Disagree)
 	if err != nil {

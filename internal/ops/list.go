@@ -10,11 +10,11 @@ import (
 // Filter selects incidents. Zero values do not filter, except State.
 type Filter struct {
 	Kind     Kind
-	State    State  // empty: those that are not over; All: every one
+	State    State  // empty: unresolved incidents; All: every incident
 	Unit     string // subtree of this unit code
 	Assignee string // user
 	Case     string // number of a blocked case
-	Text     string // part of the sentence, of the cause, or of the one it is assigned to
+	Text     string // part of the sentence, of the cause, or of the assignee
 	Phrase   string // like Text, but not split into words
 	After    string // cursor
 	Limit    int    // 1..200; 0 means 50
@@ -28,7 +28,7 @@ type Counts struct {
 	Total  int         `json:"total"`
 	States []StateSum  `json:"states"`
 	Kinds  []KindCount `json:"kinds"` // every kind, in the order of the list
-	Units  []UnitCount `json:"units"` // of units that have any, the most first; the empty unit is the machine's
+	Units  []UnitCount `json:"units"` // units with incidents, the most first; technical incidents have the empty unit
 	Trend  []DayCount  `json:"trend"` // the last days, oldest first
 }
 
@@ -69,7 +69,7 @@ type View struct {
 	UserName string    `json:"user_name"`
 	Page     string    `json:"page"`
 	Name     string    `json:"name"`
-	Query    string    `json:"query"` // of the address, without the question mark
+	Query    string    `json:"query"` // the query of the page's URL, without the question mark
 	Saved    time.Time `json:"saved"`
 }
 

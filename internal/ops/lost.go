@@ -17,7 +17,7 @@ type Vote struct {
 	UnitName  string
 	Hidden    bool // nobody may learn running results
 	Revisable bool
-	Web       int64 // ballots of the web that count
+	Web       int64 // the number of online ballots that count
 	Rule      rules.ConsentRule
 	Totals    rules.Totals
 }
@@ -34,10 +34,10 @@ type LostDetector struct {
 	Votes Votes
 }
 
-// Kind implements Detector.
+// Kind returns Lost.
 func (LostDetector) Kind() Kind { return Lost }
 
-// Detect implements Detector.
+// Detect returns a finding for each open vote that is certain to fail, unless its running results are hidden.
 func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	votes, err := d.Votes.OpenVotes(ctx)
 	if err != nil {
@@ -65,6 +65,7 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 	return found, nil
 }
 
+// basisOf returns the first of a rule's sources as its legal basis, or the zero value if there is none.
 func basisOf(sources []rules.Source) procedure.Basis {
 	if len(sources) == 0 {
 		return procedure.Basis{}

@@ -16,10 +16,10 @@ type Unreachable struct {
 // pingTimeout is long enough for an engine that is only busy.
 const pingTimeout = 8 * time.Second
 
-// Kind implements Detector.
+// Kind returns NoEngine.
 func (Unreachable) Kind() Kind { return NoEngine }
 
-// Detect implements Detector.
+// Detect pings the engine, and returns a finding if the ping fails or takes longer than pingTimeout.
 func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	asking, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()

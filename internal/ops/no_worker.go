@@ -16,10 +16,10 @@ type Deserted struct {
 	Engine func() time.Time // engine time
 }
 
-// Kind implements Detector.
+// Kind returns NoWorker.
 func (Deserted) Kind() Kind { return NoWorker }
 
-// Detect implements Detector.
+// Detect returns a finding for each queue that no worker has polled recently, or whose backlog is too old.
 func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	queues, err := d.Queues(ctx)
 	if err != nil {

@@ -117,15 +117,15 @@ type Incident struct {
 	State    State      `json:"state" enum:"open,acknowledged,assigned,resolved"`
 	Version  int64      `json:"version"` // for optimistic locking; a sweep that only sees the cause again does not raise it
 	Opened   time.Time  `json:"opened"`
-	Seen     time.Time  `json:"seen"`              // by the last sweep that saw it
-	Missing  *time.Time `json:"missing,omitempty"` // since when sweeps do not see it any more
+	Seen     time.Time  `json:"seen"`              // when a sweep last found the cause
+	Missing  *time.Time `json:"missing,omitempty"` // since when sweeps no longer find the cause
 	Ended    *time.Time `json:"ended,omitempty"`
 	How      string     `json:"how,omitempty"`      // how it ended: 原因已消除, 处置后已恢复, 人工关闭
 	Assignee string     `json:"assignee,omitempty"` // user
 	Named    string     `json:"assignee_name,omitempty"`
 	Cured    *time.Time `json:"cured,omitempty"` // when a repair was last carried out on any of its cases
 	Times    int        `json:"times"`           // how often it has been opened
-	Count    int        `json:"count"`           // cases it holds up
+	Count    int        `json:"count"`           // how many cases it blocks
 	// Quiet means that a user closed it while its cause persisted. It stays closed until the cause is gone or blocks
 	// more cases.
 	Quiet bool `json:"quiet,omitempty"`
@@ -138,7 +138,7 @@ type Entry struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"` // user; empty: the sweep
 	ByName   string    `json:"by_name,omitempty"`
-	What     string    `json:"what"` // Opened, Changed, Reopened, Ended, Acknowledge, Assign, Comment, Remedy, RemedyResult
+	What     string    `json:"what"` // Opened, Changed, Reopened, Ended, Acknowledge, Assign, Comment, ActRemedy, RemedyResult
 	Text     string    `json:"text"`
 }
 

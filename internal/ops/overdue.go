@@ -36,10 +36,10 @@ type OverdueDetector struct {
 	Stages Stages
 }
 
-// Kind implements Detector.
+// Kind returns Overdue.
 func (OverdueDetector) Kind() Kind { return Overdue }
 
-// Detect implements Detector.
+// Detect returns a finding for each awaited item past its deadline. It skips items with an obstacle other than a suspension.
 func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	cal, err := d.Items.Calendar(ctx, "")
 	if err != nil {
@@ -82,6 +82,7 @@ func newFinding(item awaited.Item) Finding {
 	}
 }
 
+// describeLastRead returns a clause that says when an item was last opened, or that it never was.
 func describeReading(item awaited.Item, now time.Time) string {
 	if item.ReadAt == nil {
 		return "还没有查看过"

@@ -24,13 +24,14 @@ type OversizedDetector struct {
 	Titles Titles
 }
 
-// Kind implements Detector.
+// Kind returns Oversized.
 func (OversizedDetector) Kind() Kind { return Oversized }
 
 // leastEvents is the number of recorded events from which a case is checked. Each adds up to a dozen events to the engine's history.
 const leastEvents = 300
 
-// Detect implements Detector. It asks the engine about the cases that have changed or are listed, and twice an hour about all.
+// Detect returns a finding for each open case with too many inputs or too long a history. It asks the engine only about the cases
+// that have changed or already have an incident, and twice an hour about all.
 func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	sizes, err := d.Record.CaseSizes(ctx, leastEvents)
 	if err != nil || len(sizes) == 0 {

@@ -19,7 +19,7 @@ const (
 	Extend    Remedy = "extend"
 	SendBack  Remedy = "send_back"
 	Resume    Remedy = "resume" // an outside body has answered
-	Copy      Remedy = "copy"   // tell somebody who can coordinate
+	Copy      Remedy = "copy"   // send a copy to a post that can coordinate
 	Terminate Remedy = "terminate"
 	Suspend   Remedy = "suspend"
 	Continue  Remedy = "continue"
@@ -123,11 +123,11 @@ func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, 
 type Proposal struct {
 	ID       string          `json:"id"`
 	Incident string          `json:"incident" doc:"empty: it is about one of the three officers (三员)"`
-	Area     string          `json:"-"` // without an incident: the path of those who see it
+	Area     string          `json:"-"` // if there is no incident: the path of the area whose officers see the proposal
 	Remedy   Remedy          `json:"remedy"`
 	Label    string          `json:"label"`
 	Details  string          `json:"details,omitempty"` // what exactly: to which stage, to whom, how long
-	Sentence string          `json:"sentence"`          // of the incident, when it was proposed
+	Sentence string          `json:"sentence"`          // the incident's sentence at the time of the proposal, or the proposed change
 	Cases    []Affected      `json:"cases"`
 	Reason   string          `json:"reason"`
 	Order    json.RawMessage `json:"-"` // the request, to be carried out once it is confirmed

@@ -32,7 +32,7 @@ type Repeating struct {
 // minFailedAttempts is how often an activity must have failed to be reported. A restart of the database causes one or two failures.
 const minFailedAttempts = 3
 
-// Kind implements Detector.
+// Kind returns Retrying.
 func (Repeating) Kind() Kind { return Retrying }
 
 var activityTitles = map[string]string{
@@ -44,7 +44,8 @@ var activityTitles = map[string]string{
 // ActivityTitle returns the display name of an activity, or its name if it has none.
 func ActivityTitle(name string) string { return cmp.Or(activityTitles[name], name) }
 
-// Detect implements Detector.
+// Detect returns one finding for each type of activity and error that has failed at least minFailedAttempts times. It deletes
+// recorded failures whose activities have ended.
 func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	faults, err := d.Faults.Faults(ctx, minFailedAttempts)
 	if err != nil {

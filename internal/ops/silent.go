@@ -16,10 +16,10 @@ type SilentDetector struct {
 	Items AwaitedItems
 }
 
-// Kind implements Detector.
+// Kind returns Silent.
 func (SilentDetector) Kind() Kind { return Silent }
 
-// Detect implements Detector.
+// Detect returns a finding for each awaited item that is past its expected day and has no obstacle.
 func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	cal, err := d.Items.Calendar(ctx, "")
 	if err != nil {

@@ -63,6 +63,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 
 func noChanges([]Incident) []Change { return nil }
 
+// saveFindings stores a detector's run and merges its findings into the incidents of its kind.
 func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, now time.Time) error {
 	err := s.Store.Fold(ctx, run.Kind, now.Add(-reopenWindow), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
 	if err != nil {

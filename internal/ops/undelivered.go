@@ -35,10 +35,10 @@ type UndeliveredDetector struct {
 	Deliveries FailedDeliveries
 }
 
-// Kind implements Detector.
+// Kind returns Undelivered.
 func (UndeliveredDetector) Kind() Kind { return Undelivered }
 
-// Detect implements Detector.
+// Detect groups the failed deliveries into findings: by person and channel, or by channel and reason if the whole channel failed.
 func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	list, err := d.Deliveries.FailedDeliveries(ctx)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 type UnmannedTask struct {
 	record.Task
 	Disabled string // name of the person who holds the post and whose account is disabled; empty: the post is vacant
-	District string // of the holder's unit
-	Path     string // of the holder's unit
+	District string // the district of the holder's unit
+	Path     string // the path of the holder's unit
 }
 
 // UnmannedTasks reads what UnmannedDetector needs.
@@ -34,11 +34,10 @@ type UnmannedDetector struct {
 	Tasks UnmannedTasks
 }
 
-// Kind implements Detector.
+// Kind returns Unmanned.
 func (UnmannedDetector) Kind() Kind { return Unmanned }
 
-// Detect implements Detector: one finding for each kind of post that is vacant in a district, in however many units, with all tasks that
-// wait for it.
+// Detect groups the tasks that nobody can act on into findings. A role that is vacant in several units of a district is one finding.
 func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.UnmannedTasks(ctx, calendar.DateOf(now).String())
 	if err != nil {

@@ -24,9 +24,9 @@ const (
 // Look holds the observations before and after a repair.
 type Look struct {
 	Remedy Remedy
-	Done   int      // cases to which it was done
-	Before Incident // as it was when the repair was ordered
-	After  Incident // as it is now
+	Done   int      // to how many cases the repair was applied
+	Before Incident // the incident when the repair was ordered
+	After  Incident // the incident now
 	Swept  bool     // the detectors have run since
 	Run    Run      // the last run of the detector of this kind
 	// Other is another incident of the same kind that blocks the same work: an activity that fails for a new reason
@@ -38,7 +38,7 @@ type Look struct {
 type Verdict struct {
 	Outcome Outcome
 	Text    string
-	Until   *time.Time // of Waiting: the case time at which the incident resolves if the cause stays absent
+	Until   *time.Time // for Waiting: the case time at which the incident resolves if the cause stays absent
 }
 
 // Judge returns the outcome of a repair. It claims no more than the observations show.
@@ -65,6 +65,7 @@ func (l Look) Judge() Verdict {
 	return Verdict{Outcome: Stands, Text: text}
 }
 
+// judgeResolved returns the verdict for a resolved incident: closed by a user, ended by the repair, or ended without it.
 func (l Look) judgeResolved() Verdict {
 	switch {
 	case l.After.Quiet:
@@ -77,6 +78,7 @@ func (l Look) judgeResolved() Verdict {
 	return Verdict{Outcome: Mended, Text: "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。"}
 }
 
+// judgeMissing returns the verdict Waiting, for an incident whose cause has not been absent long enough to resolve it.
 func (l Look) judgeMissing() Verdict {
 	since := *l.After.Missing
 	until := since.Add(debounces[l.After.Kind].after)

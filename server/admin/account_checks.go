@@ -39,12 +39,13 @@ type AccountChange struct {
 	Claimed *time.Time `json:"claimed,omitempty" doc:"when the account next got a password of its own"`
 }
 
-// AccountVerification is the body that confirms that accounts are in their holders' hands.
+// AccountVerification is the body that confirms that accounts are controlled by their holders.
 type AccountVerification struct {
 	Changes []string `json:"changes" minItems:"1" maxItems:"5000" doc:"ids of all changes of the chosen accounts, as they were listed"`
 	Reason  string   `json:"reason" minLength:"1" maxLength:"200" doc:"how the holders were asked"`
 }
 
+// listAccountChecks lists the accounts that an officer has yet to verify with their holders.
 func (s *Service) accountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[AccountChecks], error) {
 	accounts, err := s.listUnverifiedAccounts(ctx)
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
@@ -127,8 +128,8 @@ func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) er
 	return nil
 }
 
-// verifyAccounts records that the chosen accounts are in their holders' hands. The body names the changes that the officer saw, so that a
-// later reset is not verified with them.
+// verifyAccounts records, after re-authentication, that the chosen accounts are controlled by their holders. The body names the
+// changes that the officer saw, so that a later reset is not verified with them.
 func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
 	reason := strings.TrimSpace(in.Body.Reason)
 	if reason == "" {

@@ -41,8 +41,8 @@ func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, 
 	return s.areDutiesSeparatedAt(ctx, rows[0].Unit)
 }
 
-// findGuardedPost returns the first current or future post in one of the roles that needs a second person to change, or nil. Changes to the
-// caller's own posts and account need none.
+// findGuardedPost returns the first of posts that makes a change need a second person, or nil. Such a post has not ended, has one of
+// the roles, is in an area with its three officers, and is not the caller's own.
 func (s *Service) findGuardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
 	for _, p := range posts {
 		if p.User == access.From(ctx).User.ID || p.Ended(s.Clock.Today()) || !slices.Contains(roles, p.Role) {
@@ -65,6 +65,7 @@ func dutiesOf(p record.Post, among []record.Post) []record.Post {
 	})
 }
 
+// extractPostsForApproval removes from change the appointments that need a second person, and returns each as the rows of its duties.
 func (s *Service) extractPostsForApproval(ctx context.Context, change *record.Staffing) (waiting [][]record.Post, err error) {
 	var direct []record.Post
 	for _, p := range change.Posts {
@@ -82,7 +83,7 @@ func (s *Service) extractPostsForApproval(ctx context.Context, change *record.St
 	return waiting, nil
 }
 
-// proposePost stores an appointment as a proposal, under the id of its first row.
+// proposePost stores an appointment as a proposal, under the ID of its first row. It sets Waits on that row, and an ID if it has none.
 func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	p := &rows[0]
 	u, err := s.findUserInArea(ctx, p.User)
@@ -106,6 +107,7 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 		record.Watched{Post: p, Duties: rows[1:]})
 }
 
+// describeTerm returns the first and last day of a post in words.
 func describeTerm(p record.Post) (string, error) {
 	from, err := calendar.ParseDate(p.From)
 	if err != nil || p.To == "" {

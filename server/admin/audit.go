@@ -69,6 +69,7 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 // maxExported limits the rows of an exported workbook, which is built in memory.
 const maxExported = 50_000
 
+// exportAuditLog returns the matching audit entries as a workbook. It refuses more than maxExported.
 func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, error) {
 	f, err := in.filter(ctx)
 	if err != nil {

@@ -101,6 +101,7 @@ func checkYear(now *calendar.Calendar, in *yearInput) error {
 	return nil
 }
 
+// saveCalendar validates and stores a year's holidays, and returns the new calendar. It requires an administrator of the city.
 func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[Calendars], error) {
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err

@@ -70,6 +70,8 @@ func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	return rest.Answer(UserContact{Contact: all[u.ID]}), err
 }
 
+// changeContact updates a user's phone, mail address and workplace account. A workplace account that needs a second person is only
+// proposed. Replacing one ends the user's sessions.
 func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInput]) (*rest.Reply[UserContact], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -110,7 +112,8 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	return rest.Answer(UserContact{all[u.ID], post != nil}), err
 }
 
-// checkWorkplace validates a new workplace account for u. It returns the post that makes the change need a second person, or nil.
+// checkWorkplace refuses a new workplace account for u that is taken or not allowed, and requires re-authentication. It returns
+// the post that makes the change need a second person, or nil.
 func (s *Service) checkWorkplace(ctx context.Context, u record.User, account string) (*record.Post, error) {
 	other, err := s.Reader.WorkplaceUser(ctx, account)
 	if err != nil {
@@ -143,6 +146,7 @@ func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *reco
 	return post, true, err
 }
 
+// proposeWorkplace stores a proposal to set the workplace account of u, or to remove it if account is empty.
 func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post record.Post, account string) error {
 	label := "清除企业微信或钉钉账号"
 	if account != "" {

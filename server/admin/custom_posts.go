@@ -66,6 +66,7 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	return views, nil
 }
 
+// findCustomPost returns a custom post that can be held in the administrator's area. Any other is reported as not found.
 func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView, error) {
 	all, err := s.customPosts(ctx)
 	if err != nil {
@@ -78,6 +79,7 @@ func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView
 	return all[i], nil
 }
 
+// findChangeableCustomPost returns a custom post, and refuses one that a unit above the administrator's area owns.
 func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err == nil && !c.MayChange {
@@ -86,6 +88,7 @@ func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (reco
 	return c.CustomPost, err
 }
 
+// listPostTypes lists the built-in roles, and the custom posts with the number of their holders.
 func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[PostTypes], error) {
 	custom, err := s.customPosts(ctx)
 	if err != nil {
@@ -144,6 +147,7 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
+// changeCustomPost updates a custom post for all its holders. It refuses to change a level once set, or duties that need a second person.
 func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
@@ -167,6 +171,7 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 	return rest.Answer(c), err
 }
 
+// deleteCustomPost deletes a custom post and ends its appointments. It refuses if ending one would need a second person.
 func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
@@ -179,7 +184,8 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 
-// appointToCustomPost appoints the user of p to all duties of a custom post, and returns the row of the first duty.
+// appointToCustomPost appoints the user of p to all duties of a custom post, or proposes that if it needs a second person. It
+// returns the row of the first duty.
 func (s *Service) appointToCustomPost(ctx context.Context, id string, unit record.Unit, p record.Post) (*rest.Reply[record.Post], error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err != nil {

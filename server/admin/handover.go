@@ -28,6 +28,7 @@ type Handover struct {
 	Reason string `json:"reason" maxLength:"500"`
 }
 
+// getOpenWork returns the posts and tasks that a departing user has to hand over.
 func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
 	return rest.ReplyOf(s.collectOpenWork(ctx, in.ID))
 }

@@ -27,6 +27,7 @@ type IdentityBinding struct {
 	Login string `json:"login" maxLength:"254" doc:"the value of GONGZHI_OIDC_LOGIN_CLAIM; empty: the binding is removed"`
 }
 
+// getUserIdentity returns how an account is matched at the identity provider.
 func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
 	u, err := s.findUserInArea(ctx, in.ID)
 	if err != nil {

@@ -96,7 +96,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	}
 	held := map[string][]record.Post{}
 	lasting := false
-	var ends calendar.Date // of the administrator who stays longest
+	var ends calendar.Date // the last day of the administrator who stays longest
 	for _, p := range posts {
 		if !slices.ContainsFunc(held[p.User], func(o record.Post) bool { return o.Role == p.Role }) {
 			held[p.User] = append(held[p.User], p)

@@ -15,6 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// listUnitPeople lists the enabled accounts that have a post in a unit, each with only those posts.
 func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]Person], error) {
 	if _, err := s.Reader.Unit(ctx, in.Code); err != nil {
 		return nil, err
@@ -44,6 +45,7 @@ func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[
 	return rest.Answer(FoundPeople{People: personViews(users), More: more}), nil
 }
 
+// listUsers searches accounts. An administrator gets all accounts of the area, other users get the enabled accounts.
 func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]Person], error) {
 	f := record.UserFilter{Text: in.Text, Unit: in.Unit, After: in.After, Limit: in.Limit}
 	if who := access.From(ctx).Prefer(access.InRole(procedure.Admin)); who.Active.Role == procedure.Admin {
@@ -103,6 +105,8 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
 
+// changeUser renames, disables or enables an account, or resets its password. A change that needs a second person is only proposed,
+// and cannot be combined with another.
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -169,6 +173,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 	return rest.Answer(personView(u)), err
 }
 
+// createPost appoints a user to a built-in or custom post, or proposes the appointment if it needs a second person.
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
 	if (in.Body.Role == "") == (in.Body.Custom == "") {
 		return nil, procedure.Invalidf("post.role", "请选择一个岗位：内置的，或者自设的。")
@@ -217,6 +222,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 // postEnded is an empty output: 204, or 202 if the end waits for a second person.
 type postEnded struct{ Status int }
 
+// endPost ends a post as of yesterday, or proposes that if it needs a second person.
 func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, error) {
 	p, err := s.Reader.Post(ctx, in.ID)
 	if err != nil {
@@ -256,7 +262,8 @@ func personViews(users []record.User) []Person {
 	return views
 }
 
-// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions.
+// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions. For the holder of a
+// protected post it only stores a proposal.
 func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {

@@ -46,6 +46,7 @@ type PinnedCase struct {
 	Figures []FigureChange `json:"figures"`
 }
 
+// previewRules compares the rule pack of another release with the embedded one, and lists the running cases that would keep other figures.
 func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*rest.Reply[PackChanges], error) {
 	next, err := rules.Parse([]byte(strings.TrimPrefix(in.Body.Text, "\ufeff")))
 	now, unknown := rules.Load(next.ID)

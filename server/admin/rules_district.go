@@ -82,6 +82,7 @@ func (s *Service) findJoinedStreetRules(ctx context.Context, match func(record.U
 	return streets, nil
 }
 
+// getDistrictRules returns the rules in force in a district, with their history and the latest proposal.
 func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
 	d, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
@@ -153,6 +154,7 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 	return names, nil
 }
 
+// checkRules returns the problems of a district's new choices, and what they would change. Nothing is stored.
 func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*rest.Reply[RulePreview], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
@@ -198,12 +200,15 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	return rest.Answer(v), err
 }
 
+// proposeRules proposes the next version of a district's rules. It holds a claim, so that a district has one pending proposal at most.
 func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
 		return s.attemptRuleProposal(ctx, in)
 	})
 }
 
+// attemptRuleProposal validates new choices, claims the district's rules and stores the proposal. It refuses a stale base version,
+// unchanged rules and a second pending proposal.
 func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
@@ -275,6 +280,7 @@ func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done
 	return &rest.Done{}, s.Rules.WithdrawProposal(ctx, p.ID, access.From(ctx).User.Name)
 }
 
+// exportRules returns a version of a district's rules as a JSON file. It also serves a street's rules from before it joined a district.
 func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
 	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
 	if err != nil {

@@ -43,6 +43,7 @@ func (s *Service) proceduresOfferedIn(district string) []procedure.Procedure {
 	return slices.DeleteFunc(slices.Clone(s.Cases.Catalog()), func(p procedure.Procedure) bool { return !p.IsOfferedIn(district) })
 }
 
+// getSetup returns a district's setup checklist, and the posts that its procedures need.
 func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
 	units := access.From(ctx).Units()
 	var v Setup

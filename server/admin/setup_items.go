@@ -43,6 +43,7 @@ type SetupLink struct {
 
 var linkImport = SetupLink{"批量导入", "/admin/staff"}
 
+// setupItems returns the items of a district's setup checklist.
 func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *vacancy.Roster) ([]SetupItem, error) {
 	today := calendar.DateOf(s.Clock.Now())
 	users, err := s.Reader.Users(ctx, record.UserFilter{Area: district.Path, Day: today.String(), InUse: true})
@@ -74,6 +75,7 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 		listItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
 }
 
+// unitsItem returns the setup item that says whether the district has communities and departments.
 func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	communities, departments := len(r.Units(procedure.Community)), r.Units(procedure.Department)
 	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"},
@@ -99,6 +101,7 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	return item
 }
 
+// accountsItem returns the setup item that says whether anybody can work on cases, and which accounts have no post.
 func accountsItem(users []record.User, today string) SetupItem {
 	item := SetupItem{Key: "accounts", Title: "账号", State: setupDone, Link: SetupLink{"查看账号", "/admin/users"}, Text: fmt.Sprintf("%d 个在用的账号。", len(users))}
 	var idle []string
@@ -120,6 +123,7 @@ func accountsItem(users []record.User, today string) SetupItem {
 	return item
 }
 
+// officersItem returns the setup item that says whether an operator, an auditor and two administrators are appointed.
 func officersItem(posts []record.Post, separated bool) SetupItem {
 	item := SetupItem{Key: "officers", Title: "管理员和复核人", State: setupDone, Link: SetupLink{"去任命", "/admin/users"}}
 	people := map[procedure.Role][]string{}
@@ -154,6 +158,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	return item
 }
 
+// calendarItem returns the setup item that says whether the holidays of this year and the next are loaded.
 func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 	item := SetupItem{Key: "calendar", Title: "工作日历", State: setupDone, Link: SetupLink{"工作日历", "/admin/calendars"},
 		Text: fmt.Sprintf("已有 %d 年的放假安排。", today.Year)}
@@ -169,6 +174,7 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 	return item
 }
 
+// listItem returns the setup item that says whether the district has a list of community work.
 func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
 		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用起步清单，或者导入本区的。"}
@@ -181,6 +187,7 @@ func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	return item
 }
 
+// rulesItem returns the setup item that says whether the district has chosen a province or set figures of its own.
 func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupItem, error) {
 	item := SetupItem{Key: "rules", Title: "规则包", State: setupAdvised, Link: SetupLink{"规则包", "/admin/rules"},
 		Text: "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。"}
@@ -197,6 +204,7 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 	return item, nil
 }
 
+// addressItem returns the setup item that says whether the public URL is set and is not a local or private address.
 func addressItem(public string) SetupItem {
 	item := SetupItem{Key: "address", Title: "居民访问的地址", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
 		Text: "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",

@@ -58,6 +58,7 @@ type staffInput struct {
 	}]
 }
 
+// getStaffTemplate returns the empty workbook for a staff import.
 func (s *Service) staffTable(ctx context.Context, _ *rest.None) (*rest.Stream, error) {
 	custom, err := s.customPosts(ctx)
 	if err != nil {
@@ -71,6 +72,7 @@ func (s *Service) staffTable(ctx context.Context, _ *rest.None) (*rest.Stream, e
 	return rest.File("单位人员岗位表.xlsx", rest.XLSX, content), err
 }
 
+// checkStaff reports what an uploaded staff table would add. Nothing is stored.
 func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, _, err := s.readStaff(ctx, in)
 	if err != nil {
@@ -143,6 +145,8 @@ func firstPasswordText() string {
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]
 }
 
+// readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the workplace accounts
+// that the administrator cannot set alone.
 func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)

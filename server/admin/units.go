@@ -28,6 +28,7 @@ func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]Un
 	return rest.Answer(views), err
 }
 
+// createUnit adds a unit within the administrator's area. A standalone street may also create the district that it will join.
 func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest.Reply[record.Unit], error) {
 	list, err := s.Reader.Units(ctx) // not the cache: the parent may have just been moved
 	if err != nil {

@@ -27,6 +27,7 @@ func (s *Service) previewReorganisation(ctx context.Context, in *reorganisationI
 	return rest.ReplyOf(s.People.Reorganise(ctx, in.toRecord(ctx, true)))
 }
 
+// reorganise moves a unit below another, or merges it into another.
 func (s *Service) reorganise(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {
 	done, err := s.People.Reorganise(ctx, in.toRecord(ctx, false))
 	if err != nil {

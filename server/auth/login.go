@@ -118,6 +118,7 @@ func (g hasher) matches(ctx context.Context, password, hash string) (bool, error
 
 var errLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "登录名或密码不正确。连续输错 5 次，将在 15 分钟内不能从此处登录。")
 
+// login checks an official's password and second factor, and starts a session. A failed attempt is counted and written to the audit log.
 func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.Reply[Me], error) {
 	r := rest.RequestOf(ctx)
 	if err := s.MayHaveSession(r); err != nil {
@@ -208,8 +209,8 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-// countAttempt counts an attempt. It refuses a locked pair, delays an account that is being guessed at, and locks the account
-// after limit attempts.
+// countAttempt counts a sign-in attempt under two keys: the account, and the pair of account and address. It refuses after
+// maxAttempts on the pair or limit on the account, and sleeps after slowAfter on the account.
 func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
 	n, last, err := s.Logins.CountLoginAttempt(ctx, pair, now, LockFor, maxAttempts)
@@ -270,6 +271,7 @@ func (s *Service) requirePassword(ctx context.Context, user, password, message s
 	return procedure.Invalidf("password.wrong", "%s", message)
 }
 
+// changePassword replaces the caller's password after checking the old one. It refuses a weak or a recently used password.
 func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInput]) (*rest.Done, error) {
 	who := access.From(ctx)
 	if err := s.requirePassword(ctx, who.User.ID, in.Body.Old, "原密码不正确，密码未修改。"); err != nil {

@@ -15,6 +15,7 @@ func (s *Service) getMe(ctx context.Context, _ *rest.None) (*rest.Reply[Me], err
 	return s.describeSession(ctx, access.From(ctx))
 }
 
+// describeSession returns the session's user with posts, rights, menu and task counts.
 func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*rest.Reply[Me], error) {
 	counts, err := s.Cases.Counts(ctx, who)
 	if err != nil {
@@ -83,6 +84,7 @@ func (s *Service) menuOfRole(role procedure.Role, district string) []string {
 	return menu
 }
 
+// switchPost makes another of the user's posts the active post of the session.
 func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*rest.Reply[Me], error) {
 	who, err := s.Access.Principal(ctx, access.From(ctx).User.ID, access.PostID(in.Body.Post))
 	if err != nil {
@@ -98,6 +100,7 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 // hasPublicPassword reports whether this is the demonstration rather than a training district, whose accounts are real people's.
 func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
 
+// listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.
 func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
 	if !s.hasPublicPassword() {
 		return nil, procedure.ErrNotFound

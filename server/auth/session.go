@@ -35,7 +35,7 @@ const (
 	keyLastUsed    = "seen"
 	keyFingerprint = "print"
 
-	keyID     = "id"     // shown to its owner
+	keyID     = "id"     // identifies the session in its user's list of sessions
 	keyFrom   = "from"   // the client address
 	keyAgent  = "agent"  // the User-Agent header
 	keyProved = "proved" // time of the last re-authentication
@@ -161,6 +161,8 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 // maxUserAgent is how many bytes of the User-Agent header are stored.
 const maxUserAgent = 300
 
+// startOfficialSession starts a session that also holds the active post, the pending setup step and the client's address and browser.
+// kept names the values to carry over from the previous session.
 func (s *Service) startOfficialSession(ctx context.Context, who *access.Principal, kept ...string) error {
 	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err

@@ -25,7 +25,7 @@ type decodedSession struct {
 // maxKnownSessions limits the cache, which is emptied when full.
 const maxKnownSessions = 2_000
 
-// Decode implements scs.Codec.
+// Decode returns the deadline and a copy of the values of a stored session, from the cache if possible.
 func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err error) {
 	c.mu.Lock()
 	s, known := c.known[string(stored)]

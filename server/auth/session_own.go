@@ -18,7 +18,7 @@ import (
 // ctxStore makes scs use the methods that take a context, and stores each session with its user.
 type ctxStore struct{ Sessions }
 
-// CommitCtx implements scs.CtxStore.
+// CommitCtx stores a session together with the user that its data names.
 func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
 	h, err := readSession("", data)
 	if err != nil {

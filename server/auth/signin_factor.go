@@ -33,7 +33,7 @@ func (s *Service) checkSecondFactor(ctx context.Context, user, code string) erro
 	return s.acceptCode(ctx, user, f, code)
 }
 
-// acceptCode consumes a TOTP code or a recovery code.
+// acceptCode verifies and consumes a TOTP code or a recovery code. Wrong TOTP codes count towards the lockout.
 func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, code string) error {
 	if f.Lost {
 		return errFactorLost
@@ -77,7 +77,7 @@ func (s *Service) myFactor(ctx context.Context, _ *rest.None) (*rest.Reply[Facto
 	return rest.Answer(v), err
 }
 
-// prepareFactor returns a new secret. It takes effect once startFactor has received a code for it.
+// prepareFactor stores and returns a new TOTP secret, after re-authentication. It takes effect once startFactor has received a code for it.
 func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorOffer], error) {
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
@@ -86,6 +86,7 @@ func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(FactorOffer{Key: secret, URL: secretURL(user, secret)}), s.Logins.PrepareFactor(ctx, user, secret)
 }
 
+// startFactor activates the prepared second factor if the code matches it, and returns new recovery codes.
 func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*rest.Reply[Recoveries], error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
@@ -106,6 +107,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
 
+// renewRecoveryCodes replaces the caller's recovery codes, after re-authentication.
 func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Reply[Recoveries], error) {
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
@@ -121,6 +123,7 @@ func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Repl
 	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveryCodes(ctx, access.From(ctx).User.ID, codes)
 }
 
+// dropFactor removes the caller's second factor, after re-authentication. It refuses if one of the caller's posts requires one.
 func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, error) {
 	who := access.From(ctx)
 	needed, err := s.needsFactor(ctx, who.Posts)

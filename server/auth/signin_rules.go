@@ -39,6 +39,7 @@ func (s *Service) getSignInRules(ctx context.Context, _ *rest.None) (*rest.Reply
 	return rest.Answer(r.SignInRules), err
 }
 
+// saveSignInRules stores and audits the sign-in rules. It requires an administrator of the city, and re-authentication.
 func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules]) (*rest.Reply[SignInRules], error) {
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err
@@ -99,6 +100,7 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 	return access.FirstFactor, nil
 }
 
+// updatePendingSetup recomputes the setup step that the session must still complete. It does nothing if none was pending.
 func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if sessionManager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil

@@ -61,6 +61,7 @@ var (
 
 func isSSOSession(ctx context.Context) bool { return sessionManager(ctx).Exists(ctx, keySSOToken) }
 
+// offerSSO returns the ways of signing in that the login page offers beside the password.
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
 	offer := SSOOffer{On: s.SSO != nil}
 	if s.Workplace != nil {
@@ -79,7 +80,7 @@ func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt
 	return sso.Attempt{Secret: secret, Back: s.Proxies.Origin(ctx, "") + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
 }
 
-// ssoRefusal logs a provider error for the operator and returns what the user should do.
+// ssoRefusal logs an error of the identity provider, and returns the refusal that the user sees.
 func (s *Service) ssoRefusal(ctx context.Context, err error) error {
 	s.Logger.WarnContext(ctx, "identity provider", "error", err)
 	if errors.Is(err, sso.ErrDown) {
@@ -88,6 +89,7 @@ func (s *Service) ssoRefusal(ctx context.Context, err error) error {
 	return errSSOFailed
 }
 
+// beginSSO returns the identity provider's sign-in URL, and the secret that the page must send back.
 func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	a, err := s.newSSOAttempt(ctx, rand.Text())
 	if err != nil {
@@ -100,6 +102,7 @@ func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 	return rest.Answer(SSOWay{URL: to, Secret: a.Secret}), nil
 }
 
+// finishSSO completes a sign-in at the identity provider and starts the session.
 func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
 	return s.finishExternal(ctx, in.Body, s.authenticateSSO, errSSOFailed)
 }
@@ -192,7 +195,7 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 	return u.ID, s.Logins.BindIdentity(s.withUserAsAuditActor(ctx, u), who.Issuer, who.Subject, u, missing)
 }
 
-// leaveSSO ends the session whether or not the provider answers.
+// leaveSSO ends the session, and returns the identity provider's logout URL if it has one. An error of the provider is only logged.
 func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	var way SSOWay
 	token := sessionManager(ctx).GetString(ctx, keySSOToken)
@@ -219,6 +222,7 @@ func (s *Service) backChannelLogout(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusOK)
 }
 
+// endSSOSessions verifies the identity provider's logout token, and ends the sessions that it names.
 func (s *Service) endSSOSessions(ctx context.Context, token string) error {
 	who, err := s.SSO.Left(ctx, token)
 	if err != nil {

@@ -45,7 +45,8 @@ func isWorkplaceSession(ctx context.Context) bool {
 	return sessionManager(ctx).Exists(ctx, keyWorkplace)
 }
 
-// workplaceState binds a redirect to the browser that holds the secret. 企业微信 accepts only letters and digits.
+// workplaceState derives the OAuth state from the browser's secret, which binds a redirect to that browser. 企业微信 accepts only
+// letters and digits.
 func workplaceState(secret string) string {
 	sum := sha256.Sum256([]byte("workplace state " + secret))
 	return hex.EncodeToString(sum[:16])
@@ -59,12 +60,14 @@ func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.
 	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)), s.MayHaveSession(rest.RequestOf(ctx))
 }
 
+// beginWorkplace returns what a page inside 企业微信 or 钉钉 needs to get an authorisation code.
 func (s *Service) beginWorkplace(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceWay], error) {
 	secret := rand.Text()
 	e, err := s.workplaceEntry(ctx, secret)
 	return rest.Answer(WorkplaceWay{Secret: secret, URL: e.URL, CorpID: e.CorpID, ClientID: e.ClientID}), err
 }
 
+// finishWorkplace completes a sign-in inside 企业微信 or 钉钉 and starts the session.
 func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
 	return s.finishExternal(ctx, in.Body, s.authenticateWorkplace, errWorkplaceFailed)
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// upload checks the size and type of an uploaded file, erases a picture's metadata, and stores the file as an attachment.
 func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[record.Attachment], error) {
 	file, err := rest.NamedUpload(in.RawBody.Data().File, rest.MaxFile)
 	if err != nil {
@@ -64,6 +65,7 @@ func (s *Service) aboutAttachment(ctx context.Context, in *rest.IDPath) (*rest.R
 	return rest.ReplyOf(s.findReadableAttachment(ctx, in.ID))
 }
 
+// download sends the content of an attachment that the session may read.
 func (s *Service) download(ctx context.Context, in *downloadInput) (*rest.Stream, error) {
 	a, err := s.findReadableAttachment(ctx, in.ID)
 	if err != nil {

@@ -66,6 +66,7 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 	return rest.Answer(d), nil
 }
 
+// getCommand returns the status of one of the caller's own commands. Another user's is reported as not found.
 func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[CommandView], error) {
 	c, err := s.Reader.Command(ctx, in.ID)
 	if err != nil {
@@ -85,10 +86,12 @@ func (s *Service) caseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[
 	return rest.ReplyOf(s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit))
 }
 
+// verifyCase recomputes the hash chain of a case.
 func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[*cases.Verification], error) {
 	return rest.ReplyOf(s.Cases.Verify(ctx, in.Number))
 }
 
+// listArchiveParts lists the parts of a case's archive, such as its attachments and notices.
 func (s *Service) caseArchive(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
 	return rest.ReplyOf(s.Cases.Archive(ctx, in.Number))
 }
@@ -97,6 +100,7 @@ func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*
 	return rest.ReplyOf(s.Cases.Task(ctx, in.ID))
 }
 
+// listDuplicates lists the cases into which the case of a task can be merged.
 func (s *Service) listDuplicates(ctx context.Context, in *rest.TaskPath) (*rest.Reply[[]cases.DuplicateCase], error) {
 	return rest.ReplyOf(s.Cases.Duplicates(ctx, in.ID))
 }
@@ -126,6 +130,7 @@ func (s *Service) actOnCase(ctx context.Context, in *rest.CaseBody[cases.CaseAct
 	return s.Cases.ActOnCase(ctx, rest.CallOf(ctx), in.Number, in.Body, s.Auth.RequireProof)
 }
 
+// markCopyRead records that the caller has opened a copy (抄送).
 func (s *Service) readCopy(ctx context.Context, in *rest.IDPath) (*cases.ActionResult, error) {
 	return s.Cases.ReadCopy(ctx, rest.CallOf(ctx), in.ID)
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// listProcedures lists the procedures that are offered to the session, each with whether and in which posts it may be started.
 func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply[[]ProcedureCard], error) {
 	who := access.From(ctx)
 	signers, err := s.Cases.Signers(ctx)
@@ -68,6 +69,7 @@ func decidingPosts(p procedure.Procedure) []string {
 	return titles
 }
 
+// getProcedure returns a procedure under the rules of the caller's district, with its form's layout. Another district's is not found.
 func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
 	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
 	near := func(in *access.Principal) bool {

@@ -108,10 +108,12 @@ func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*docume
 	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{Cases: in.numbers(), IDs: in.IDs, Current: in.Current, Filter: filter})
 }
 
+// previewDocuments returns the chosen documents as an HTML page for printing.
 func (s *Service) documentPage(ctx context.Context, in *documentInput) (*rest.Stream, error) {
 	return streamHTML(s.fillDocuments(ctx, in))
 }
 
+// downloadDocuments returns the chosen documents as a Word file.
 func (s *Service) documentFile(ctx context.Context, in *documentInput) (*rest.Stream, error) {
 	return streamWord(s.fillDocuments(ctx, in))
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// listDrafts lists the caller's drafts, except those written in a post that the caller has left.
 func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DraftView], error) {
 	drafts, err := s.Reader.Drafts(ctx, access.From(ctx).User.ID)
 	if err != nil {
@@ -102,6 +103,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	return s.draftView(ctx, d)
 }
 
+// saveDraft updates a draft. It refuses if the draft has changed since the client read it.
 func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*rest.Reply[DraftView], error) {
 	d, err := s.findReadableDraft(ctx, in.ID)
 	if err != nil {

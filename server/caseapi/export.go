@@ -34,7 +34,8 @@ type ArchiveKey struct {
 	Key string `json:"key"`
 }
 
-// archiveKey responds for any number, so that it does not reveal whether a case exists.
+// getArchiveKey returns the public key that verifies a case's archives. It does so for any number, so that it does not reveal
+// whether a case exists.
 func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
 	secret, err := s.ArchiveKeys(ctx, in.Number)
 	if err != nil {
@@ -44,7 +45,8 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	return rest.Answer(ArchiveKey{key}), err
 }
 
-// exportCase returns a case as one signed archive, without the data that the session may not read.
+// exportCase returns a case as one signed archive, without the data that the session may not read, and redacted on request. It
+// writes the export to the audit log.
 func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]) (_ *rest.Stream, err error) {
 	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
@@ -82,6 +84,7 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
+// buildSignedArchive collects and signs the files of a case; the attachments go into the spool. It refuses a broken hash chain.
 func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, attachments *spool) (*archive.Archive, error) {
 	number := export.Case.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)

@@ -30,6 +30,7 @@ type FormAssumptions struct {
 	Form json.RawMessage `json:"form"`
 }
 
+// forecastCase simulates the rest of an open case that the session sees.
 func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumptions]) (*rest.Reply[procedure.Forecast], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -45,6 +46,7 @@ func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumption
 	return s.runForecast(ctx, filing, form, in.Body)
 }
 
+// forecastForm validates an application and simulates the case that it would start. Nothing is stored.
 func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
 	intake, who, err := s.Cases.IntakeForCheck(ctx, procedure.Kind(in.Kind))
 	if err != nil {
@@ -60,6 +62,7 @@ func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssump
 	return s.runForecast(ctx, filing, in.Body.Form, in.Body.Assumptions)
 }
 
+// runForecast simulates a case within forecastTimeout. It refuses an assumed day in the past.
 func (s *Service) runForecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
 	if s.Forecaster == nil {
 		return nil, procedure.ErrNotFound

@@ -15,6 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// listVersionsOfList returns the versions of a district's list of community work, without their items.
 func (s *Service) listLists(ctx context.Context, in *listsInput) (*rest.Reply[[]record.ListVersion], error) {
 	versions, err := s.Reader.Lists(ctx, in.District)
 	for i := range versions {
@@ -23,6 +24,7 @@ func (s *Service) listLists(ctx context.Context, in *listsInput) (*rest.Reply[[]
 	return rest.Answer(versions), err
 }
 
+// getList returns a version of a district's list of community work. The version in force shows today's names of units.
 func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[record.ListVersion], error) {
 	list, err := s.currentListWithPresentNames(ctx, in.District)
 	if in.Version != "current" && (err != nil || in.Version != list.Version) {

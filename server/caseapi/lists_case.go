@@ -8,7 +8,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// caseList shows what the list and its notice will say when the case is published.
+// previewCaseList returns what the list of community work and its notice will say once an open case is published.
 func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -24,6 +24,7 @@ type listEditInput struct {
 	Body ListEdit
 }
 
+// getStarterList returns the built-in items from which a district can start its list of community work.
 func (s *Service) starterList(context.Context, *struct{}) (*rest.Reply[[]lists.ListEntry], error) {
 	return rest.Answer(lists.Starter()), nil
 }
@@ -51,8 +52,8 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	return s.publishList(ctx, current, why, own)
 }
 
-// requireListKeeper refuses a caller of another district, and one whose only post is left over in a street that has joined the district,
-// where the district has that post itself. verb is what the caller wants to do.
+// requireListKeeper refuses a caller who may not change a district's list: one of another district, or one who holds the role only
+// in a street that has joined the district, if the district has its own holder. verb names the action in the refusal.
 func (s *Service) requireListKeeper(ctx context.Context, district, verb string) error {
 	who := access.From(ctx)
 	if who.District != district {

@@ -72,7 +72,7 @@ func (s *Service) currentListOrEmpty(ctx context.Context, district string) (reco
 	return list, err
 }
 
-// readList parses an uploaded list for the caller's own district. It also returns the list in force.
+// readList checks that the caller may change the district's list, and parses an uploaded list. It also returns the list in force.
 func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
 	defer file.Close()
 	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
@@ -90,6 +90,7 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	return report, current, err
 }
 
+// checkList reports how an uploaded file would change the list in force. Nothing is stored.
 func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Reply[ListReport], error) {
 	form := in.RawBody.Data()
 	r, current, err := s.readList(ctx, in.District, form.File, form.Answers)
@@ -132,7 +133,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	return s.publishList(ctx, current, why, r.Items)
 }
 
-// publishList stores the office's own items as the version after current.
+// publishList stores own, with the items that cases have admitted, as the version after current. It refuses an unchanged list.
 func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
 	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {

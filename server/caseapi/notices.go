@@ -24,6 +24,7 @@ func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Repl
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
 }
 
+// getNotice returns a notice with its public link. After its display only those who see its case may read it.
 func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[cases.NoticeView], error) {
 	n, err := s.Reader.Notice(ctx, in.ID)
 	if err != nil {
@@ -49,6 +50,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	return rest.Answer(views[0]), nil
 }
 
+// fillNotice renders a notice that the session may read as a document.
 func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.File, error) {
 	n, err := s.getNotice(ctx, in)
 	if err != nil {
@@ -57,10 +59,12 @@ func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.Fi
 	return s.Cases.FillNotice(ctx, n.Body.Notice, n.Body.PublicLink)
 }
 
+// downloadNotice returns a notice as a Word file.
 func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	return streamWord(s.fillNotice(ctx, in))
 }
 
+// previewNotice returns a notice as an HTML page for printing.
 func (s *Service) noticePage(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	return streamHTML(s.fillNotice(ctx, in))
 }

@@ -79,6 +79,7 @@ const entrySize = 12
 // valueSizes are the bytes of one value, by its TIFF type.
 var valueSizes = map[uint16]int64{1: 1, 2: 1, 3: 2, 4: 4, 5: 8, 6: 1, 7: 1, 8: 2, 9: 4, 10: 8, 11: 4, 12: 8}
 
+// erase overwrites the Exif data with zeros, except for the orientation. It does nothing without a TIFF header.
 func (e exif) erase() {
 	var order binary.ByteOrder
 	switch string(e.data[:4]) {
@@ -96,7 +97,7 @@ func (e exif) erase() {
 	}
 }
 
-// takeRange returns a range of the data, or nil if it lies outside or the budget is used up.
+// takeRange returns a range of the data and subtracts its size from the budget. It returns nil if the range exceeds the data or the budget.
 func (e exif) takeRange(at, size int64) []byte {
 	if at < 8 || at+size > int64(len(e.data)) || size > int64(*e.budget) {
 		return nil

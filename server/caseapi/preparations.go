@@ -7,11 +7,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// PreparationReturn says why a preparation goes back to its author.
+// PreparationReturn says why a preparation goes back to its author. A preparation (代拟稿) is a filing or an answer that an assistant
+// drafts for another user to sign.
 type PreparationReturn struct {
 	Reason string `json:"reason" maxLength:"500" text:"lines"`
 }
 
+// listPreparations lists the caller's preparations (代拟稿), and the tasks whose answers the caller may prepare.
 func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Reply[*cases.PreparationDesk], error) {
 	return rest.ReplyOf(s.Cases.PreparationDesk(ctx))
 }
@@ -20,14 +22,17 @@ func (s *Service) getPreparation(ctx context.Context, in *rest.IDPath) (*rest.Re
 	return rest.ReplyOf(s.Cases.Preparation(ctx, in.ID))
 }
 
+// prepareFiling stores an application that an assistant has drafted for another user to sign.
 func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.PreparedFiling]) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareFiling(ctx, in.Body))
 }
 
+// getCaseForPreparer returns the case of a task as the assistant who drafts its answer sees it.
 func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*cases.CaseDetail], error) {
 	return rest.ReplyOf(s.Cases.PreparingDetail(ctx, in.ID))
 }
 
+// prepareAnswer stores an answer that an assistant has drafted for the task's holder to sign.
 func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
 }

@@ -33,6 +33,7 @@ type HoldInput struct {
 	Why  string `json:"why" maxLength:"500"`
 }
 
+// getRetention returns the retention periods of a case's personal data, and its legal hold.
 func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
@@ -46,6 +47,7 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 	return rest.Answer(v), err
 }
 
+// setLegalHold places or releases the hold that prevents the erasure of a case's personal data.
 func (s *Service) holdRoll(ctx context.Context, in *rest.CaseBody[HoldInput]) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

@@ -138,7 +138,7 @@ func flattenPlaceholders(fields []*fill.Field, depth int) (all []Placeholder) {
 	return all
 }
 
-// findDistrictTemplate is a kind of document in a district that the session administers.
+// districtTemplate is a kind of document in a district that the session administers.
 type districtTemplate struct {
 	district record.Unit
 	kind     document.Kind
@@ -156,6 +156,7 @@ func (s *Service) findDistrictTemplate(ctx context.Context, path TemplatePath) (
 	return t, err
 }
 
+// loadTemplateVersion returns the kind and the Word file of one version of a district's template. Version 0 is the built-in template.
 func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
 	t, err := s.findDistrictTemplate(ctx, in.TemplatePath)
 	if err != nil {
@@ -179,6 +180,7 @@ func (s *Service) templateFile(ctx context.Context, in *templateVersionInput) (*
 	return rest.File(kind.Title+"模板.docx", rest.DOCX, content), err
 }
 
+// previewTemplate returns a version of a template as an HTML page, filled with sample data.
 func (s *Service) templatePage(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
 	kind, content, err := s.loadTemplateVersion(ctx, in)
 	if err != nil {
@@ -209,6 +211,7 @@ func (s *Service) readTemplateUpload(ctx context.Context, in *templateUploadInpu
 	return t, file, err
 }
 
+// checkTemplate validates an uploaded template and returns it filled with sample data. Nothing is stored.
 func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[DocumentSample], error) {
 	t, file, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
@@ -229,6 +232,7 @@ func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (
 	return s.addVersion(ctx, t, "更换文书模板", file)
 }
 
+// resetTemplate puts the built-in template back in force.
 func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Reply[document.TemplateVersion], error) {
 	t, err := s.findDistrictTemplate(ctx, *in)
 	if err != nil {

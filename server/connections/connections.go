@@ -136,6 +136,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*re
 	return s.applyChange(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
 
+// changeConnection replaces the settings of a connection. It refuses if they have changed since the client read them.
 func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
@@ -147,6 +148,7 @@ func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (
 	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
+// applyChange validates and stores a connection's settings, with an audit entry titled what. The reply holds a new signing secret.
 func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
 	c, err := s.validateChange(ctx, old, change)
 	if err != nil {
@@ -159,6 +161,7 @@ func (s *Service) applyChange(ctx context.Context, old record.Connection, change
 	return rest.Answer(saved), s.Store.SaveConnection(ctx, c, auditEntry(what, old, c))
 }
 
+// deleteConnection deletes a connection. It refuses one that a definition in force or a running case uses.
 func (s *Service) remove(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {

@@ -52,6 +52,7 @@ func bearerToken(typed string) string {
 	return strings.TrimSpace(typed)
 }
 
+// checkAddress refuses a URL that is malformed, holds credentials or has a host that is not allowed.
 func (s *Service) checkAddress(address string) error {
 	u, err := url.Parse(address)
 	switch {
@@ -75,6 +76,7 @@ func origin(address string) string {
 	return u.Scheme + "://" + strings.ToLower(u.Host)
 }
 
+// auditEntry returns an audit entry with the differences between old and c, without secrets.
 func auditEntry(what string, old, c record.Connection) record.AuditEntry {
 	e := record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: c.ID, Name: c.Name}
 	note := func(changed bool, name, before, after string) {

@@ -54,5 +54,5 @@ func departments(roster *vacancy.Roster) (all []flow.NamedUnit) {
 	return all
 }
 
-// Departments implements flow.District.
+// Departments returns the codes and names of the district's departments.
 func (v districtView) Departments() []flow.NamedUnit { return departments(v.Roster) }

@@ -19,13 +19,14 @@ const (
 // checkResult holds the findings that depend only on the text of a definition. It is never modified.
 type checkResult struct {
 	digest       string
-	flaws        []flow.Flaw // the checker's; with any there are no paths
+	flaws        []flow.Flaw // found by flow.Check; if there are any, paths is empty
 	unlawful     []flow.Flaw
 	paths        []flow.Way
 	descriptions []string // the paths in words
 	steps        int
 }
 
+// checkDefinition checks the text of a definition, and lists its paths if it has no flaws. More than maxSteps steps are a flaw.
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.Check(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
@@ -50,6 +51,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 // for the whole of a long one.
 type cpuTurn chan struct{}
 
+// do waits for the turn and runs work. It returns the context's error if ctx ends first.
 func (t cpuTurn) do(ctx context.Context, work func() error) error {
 	select {
 	case t <- struct{}{}:
@@ -85,6 +87,7 @@ func (cs *checkCache) check(ctx context.Context, d *flow.Definition) (*checkResu
 	return c, err
 }
 
+// find returns the cached result for a digest and marks it as recently used, or returns nil.
 func (cs *checkCache) find(digest string) *checkResult {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -97,6 +100,7 @@ func (cs *checkCache) find(digest string) *checkResult {
 	return c
 }
 
+// add caches a result, and evicts the least recently used ones beyond the limits.
 func (cs *checkCache) add(c *checkResult) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()

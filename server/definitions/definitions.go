@@ -122,6 +122,7 @@ type loadedDefinition struct {
 	inForce *flow.Definition // nil: none
 }
 
+// loadDefinitions returns all definitions of the caller's district.
 func (s *Service) loadDefinitions(ctx context.Context) ([]loadedDefinition, error) {
 	stored, err := s.Definitions.Definitions(ctx, access.From(ctx).District)
 	if err != nil {
@@ -249,6 +250,7 @@ func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Differen
 	return flow.Differences(&old, &next)
 }
 
+// saveDefinition stores a definition, with v as a newly published version unless v is nil, and returns the updated view.
 func (s *Service) saveDefinition(ctx context.Context, d loadedDefinition, v *record.DefinitionVersion, entry record.AuditEntry) (*rest.Reply[DefinitionView], error) {
 	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, entry); err != nil {
 		return nil, err
@@ -259,6 +261,7 @@ func (s *Service) saveDefinition(ctx context.Context, d loadedDefinition, v *rec
 // maxDefinitions limits a district's definitions, because every process holds all of them in memory.
 const maxDefinitions = 200
 
+// createDefinition stores a new draft from a template or a file. For a template it also creates the custom posts that the district lacks.
 func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
 	if district == "" {
@@ -309,7 +312,7 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 	return text, nil
 }
 
-// draftDefinition saves a draft even if it has flaws, and cancels a pending request for review.
+// saveDraft saves a draft even if it has flaws, and cancels a pending request for review.
 func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
@@ -331,6 +334,7 @@ func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[Definit
 	return s.saveDefinition(ctx, d, nil, record.AuditEntry{})
 }
 
+// discardDraft deletes the draft of a definition and cancels a pending request for review.
 func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Done, error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
@@ -340,6 +344,7 @@ func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revis
 	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.auditEntry("放弃事项的草稿"))
 }
 
+// exportDefinition returns a published version, or else the current text, as a YAML file.
 func (s *Service) definitionFile(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {

@@ -83,7 +83,7 @@ func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster 
 	return flaws, append(text.Warnings(count), warnings...), nil
 }
 
-// districtView implements flow.District.
+// districtView is a district's units and staff, against which a draft is checked. It implements flow.District.
 type districtView struct {
 	*vacancy.Roster
 	code    string
@@ -91,7 +91,8 @@ type districtView struct {
 	drafted procedure.Procedure
 }
 
-// Unit implements flow.District.
+// Unit returns a unit, or the unit into which it was merged, with its present and former names. It reports whether that unit is in
+// the district.
 func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	u, now := v.units[code], v.Successor(code)
 	known := []string{u.Name}
@@ -104,7 +105,7 @@ func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
 }
 
-// Votes implements flow.District.
+// Votes returns the most and the fewest holders that one case of the draft asks in a seat.
 func (v districtView) Votes(seat procedure.Seat) (most, least int) {
 	return v.Roster.Votes(v.drafted, seat)
 }

@@ -54,6 +54,7 @@ func migrationView(ctx context.Context, m record.Migration) *rest.Reply[Migratio
 		Declined: m.Declined, Cases: m.Cases, Mine: mine, MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
 }
 
+// latestMigration returns a definition and its latest order to migrate running cases, which is the zero value if there is none.
 func (s *Service) latestMigration(ctx context.Context, kind string) (loadedDefinition, record.Migration, error) {
 	d, err := s.loadDefinition(ctx, kind)
 	if err != nil {
@@ -70,7 +71,8 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 
 var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
 
-// orderMigration stores an order. Like publishing, it waits for a second person where the three officers have been appointed.
+// orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Like publishing, the
+// order waits for a second person where the three officers have been appointed.
 func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[MigrationRequest]) (*rest.Reply[MigrationView], error) {
 	d, last, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
@@ -115,6 +117,7 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
+// reviewMigration approves or declines a proposed migration. Its proposer may only decline it.
 func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[MigrationView], error) {
 	d, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {

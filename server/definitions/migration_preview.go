@@ -81,6 +81,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 	return rest.Answer(out), err
 }
 
+// previewRow dry-runs the migration of one case, and returns the steps at which it would wait or why it cannot move.
 func (s *Service) previewRow(ctx context.Context, number string, version int, cal *calendar.Calendar) (MigrationRow, error) {
 	t, err := s.dryRunMigration(ctx, number, version)
 	if err != nil {
@@ -114,6 +115,7 @@ type migrationTrial struct {
 	argument procedure.Migrating
 }
 
+// dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and the error is nil.
 func (s *Service) dryRunMigration(ctx context.Context, number string, version int) (t migrationTrial, err error) {
 	if t.kase, err = s.Cases.Reader.Case(ctx, access.Everything, number); err != nil {
 		return t, err

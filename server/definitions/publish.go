@@ -125,7 +125,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		return findings{}, err
 	}
 	if len(found.flaws) > 0 {
-		found.paths = nil // nobody is there to play them
+		found.paths = nil // they cannot be rehearsed without staff
 	}
 	registered, err := s.connections(ctx, d.District)
 	if err != nil {
@@ -223,6 +223,7 @@ func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revis
 	return s.putInForce(ctx, d, "")
 }
 
+// putInForce publishes the draft as the next version, and reopens a retired procedure. confirmed is the second person's name, or "".
 func (s *Service) putInForce(ctx context.Context, d loadedDefinition, confirmed string) (*rest.Reply[DefinitionView], error) {
 	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
 	d.Version, d.Draft, d.Retired, d.Proposer, d.ProposerName = d.Version+1, nil, false, "", ""
@@ -245,6 +246,7 @@ func (d loadedDefinition) checkConfirmer(who *access.Principal) error {
 	return nil
 }
 
+// reviewDefinition records the second person's decision on a proposed draft. An approval checks the draft again and puts it in force.
 func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[DefinitionReview]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err = cmp.Or(err, d.checkConfirmer(access.From(ctx))); err != nil {

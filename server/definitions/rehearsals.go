@@ -71,13 +71,14 @@ func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string
 	}
 }
 
-// current returns the rehearsal with a key, and stops the procedure's rehearsal if it has another.
+// current returns a procedure's rehearsal if it has the given key. Otherwise it cancels that rehearsal and returns nil.
 func (rs *rehearsals) current(kind procedure.Kind, key string) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	return rs.currentLocked(kind, key)
 }
 
+// currentLocked is current for a caller that holds rs.mu.
 func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal {
 	r := rs.latest[kind]
 	if r == nil || r.key == key {
@@ -119,6 +120,7 @@ func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play fun
 	return r
 }
 
+// forget removes r if it is still the procedure's latest rehearsal.
 func (rs *rehearsals) forget(kind procedure.Kind, r *rehearsal) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -57,6 +57,7 @@ func (r roster) readers(f record.Feedback) (found []record.Post) {
 	return found
 }
 
+// receivedFilter returns the filter for the feedback that a user may read and answer.
 func (r roster) receivedFilter(user string) record.FeedbackFilter {
 	f := record.FeedbackFilter{User: user, Received: true}
 	for _, p := range r.posts {

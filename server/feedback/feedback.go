@@ -82,6 +82,7 @@ func daysBetween(from, to time.Time) int {
 	return max(0, int(calendar.DateOf(to).Start().Sub(calendar.DateOf(from).Start())/(24*time.Hour)))
 }
 
+// view returns feedback with how long it has waited, and whether nobody can answer it.
 func (s *Service) view(r roster, f record.Feedback) FeedbackView {
 	v := FeedbackView{Feedback: f, UnitName: r.units[f.Unit].Name}
 	if f.ClosedAt != nil {
@@ -92,6 +93,7 @@ func (s *Service) view(r roster, f record.Feedback) FeedbackView {
 	return v
 }
 
+// list returns one page of the feedback that matches a filter.
 func (s *Service) list(ctx context.Context, r roster, f record.FeedbackFilter, p rest.Paging) (*listReply, error) {
 	f.After, f.Limit = p.After, p.Limit
 	found, err := s.Store.Feedback(ctx, f)
@@ -161,6 +163,7 @@ func (s *Service) listReaders(ctx context.Context, r roster) ([]FeedbackReader, 
 	return all, nil
 }
 
+// listDesks returns who would read the caller's feedback, and how long it is kept.
 func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackDesks], error) {
 	r, err := s.loadRoster(ctx)
 	if err != nil {
@@ -170,6 +173,7 @@ func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[Feed
 	return rest.Answer(FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}), err
 }
 
+// createFeedback stores a complaint or suggestion and notifies its nearest readers. It refuses if nobody could answer it.
 func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {
@@ -210,6 +214,7 @@ func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, er
 	return &rest.Done{}, s.Store.WithdrawFeedback(ctx, f.ID, s.Clock.Now())
 }
 
+// answerFeedback stores the answer to feedback that the caller has received, and notifies its writer.
 func (s *Service) answerFeedback(ctx context.Context, in *rest.IDBody[FeedbackAnswer]) (*rest.Done, error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {

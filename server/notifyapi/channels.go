@@ -49,11 +49,13 @@ func routeViews(p notify.Plan) []RouteView {
 	return list
 }
 
+// getChannelPlan returns the channels that the caller's area uses for each kind of message.
 func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
 	plan, err := s.ownPlan(ctx)
 	return rest.Answer(ChannelPlan{s.channelViews(), routeViews(plan)}), err
 }
 
+// saveChannelPlan sets the channels of some kinds of message in the caller's area.
 func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {

@@ -27,6 +27,7 @@ func (s *Service) channelViews() []ChannelView {
 	return list
 }
 
+// choiceView returns a user's notification preferences, with the contact, the area's channels and the robot's last refusal.
 func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[ChoiceView], error) {
 	refusal := ""
 	if c.Wants(notify.Webhook) && c.URL != "" {
@@ -64,8 +65,8 @@ func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[Choi
 	return s.choiceView(ctx, c)
 }
 
-// saveChoice replaces the preferences as a whole, so it is idempotent by itself. Its response holds a robot's address
-// and is therefore not stored for replay.
+// savePreferences validates and replaces the caller's notification preferences as a whole, so it is idempotent by itself. Its
+// response holds a robot's address and is therefore not stored for replay.
 func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
 	user := access.From(ctx).User.ID
 	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)
@@ -164,6 +165,7 @@ func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.R
 	return rest.Answer(templateView(in.Kind, edits)), nil
 }
 
+// saveTemplate stores the template of a kind of message. It requires an administrator of the city.
 func (s *Service) saveTemplate(ctx context.Context, in *messageTemplateInput) (*rest.Reply[TemplateView], error) {
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err
@@ -213,6 +215,7 @@ func (s *Service) backlog(ctx context.Context) (notify.Backlog, error) {
 	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{Engine: s.Clock.Engine(), Case: s.Clock.Now(), Channels: s.Notifying.Channels})
 }
 
+// backlogConditions returns the lines of the health page about deliveries that have failed or are being retried.
 func backlogConditions(b notify.Backlog) []module.Condition {
 	var all []module.Condition
 	if b.Failed > 0 {

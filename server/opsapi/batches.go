@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// createBatch fixes the set of cases and dry-runs the repair on each. Nothing is applied yet.
+// createBatch selects the cases of a batch, dry-runs the repair on each, and stores the batch as a draft. Nothing is applied yet.
 func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
 	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
 	details, err := s.validateBatch(ctx, in.Body, order)
@@ -137,6 +137,7 @@ func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Re
 	return rest.ReplyOf(s.Batches.BatchItems(ctx, in.ID, in.State, in.After, in.Limit))
 }
 
+// confirmBatch records the second person's approval of an irreversible batch, after re-authentication.
 func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
 	if err := s.requireProofForBatch(ctx, in.ID); err != nil {
 		return nil, err
@@ -184,6 +185,7 @@ func (s *Service) requireProofForBatch(ctx context.Context, id string) error {
 	return s.Auth.RequireProof(ctx)
 }
 
+// actOnBatch applies an action to a batch in the caller's name, after checking the rule of the second person.
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
 	who := access.From(ctx)

@@ -27,6 +27,7 @@ type caseSelection struct {
 	seen        map[ops.Affected]bool
 }
 
+// add adds a case or task unless it is already selected. It refuses more than maxBatched.
 func (f *caseSelection) add(a ops.Affected) error {
 	key := ops.Affected{Number: a.Number, Task: a.Task}
 	if f.wholeCases {
@@ -43,6 +44,7 @@ func (f *caseSelection) add(a ops.Affected) error {
 	return nil
 }
 
+// selectBatchCases returns the cases or tasks that an order's filter matches. It refuses an empty selection.
 func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSelection, error) {
 	f := &caseSelection{wholeCases: in.Remedy.ActsOnWholeCase(), seen: map[ops.Affected]bool{}}
 	var err error
@@ -57,6 +59,7 @@ func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSel
 	return f, err
 }
 
+// selectByCaseFilter adds to f the open cases that match a filter and that the session sees, and sets f's description.
 func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *caseSelection) error {
 	f.description = s.describeCaseFilter(ctx, in)
 	n := 0
@@ -105,6 +108,7 @@ func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string
 	return nil
 }
 
+// selectByIncidentFilter adds to f the cases of the incidents that match a filter, and sets f's description.
 func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents, f *caseSelection) error {
 	f.description = describeIncidentFilter(ctx, in)
 	area := monitoredArea(ctx)

@@ -69,6 +69,7 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 // dryRunConcurrency is how many cases a dry run checks in parallel, because the caller waits for the response.
 const dryRunConcurrency = 4
 
+// dryRunAll dry-runs an order on each case, and returns the batch items, each planned or skipped.
 func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
 	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
 	now := s.Clock.Now()
@@ -137,9 +138,9 @@ func describePlan(a cases.Prepared, order RemedyOrder) string {
 // itemRetryDelay is how long a batch waits after a case that did not respond.
 const itemRetryDelay = 15 * time.Second
 
-// RunItems applies a batch's repair to its next cases, at most n. It calls the heartbeat function beat before each
-// and returns when that is false, because another worker takes over. more reports that items remain; after is the
-// delay before the next call.
+// RunItems applies a batch's repair to its next cases, at most n. It ends the batch when no item is left, and stops it if its runner
+// has lost the post. It calls the heartbeat function beat before each case and returns when that is false, because another worker
+// takes over. more reports that items remain; after is the delay before the next call.
 func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error) {
 	for range n {
 		if !beat() {
@@ -233,6 +234,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	return s.itemOutcome(ctx, order, item, err)
 }
 
+// repairItem checks that an item's case still needs a technical repair, and applies it.
 func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.BatchItem) error {
 	if _, err := s.planEngineRepair(ctx, order.Remedy, item.Number); err != nil {
 		return err

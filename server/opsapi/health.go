@@ -18,7 +18,7 @@ import (
 type Vitals interface {
 	// Queues returns the product's task queues.
 	Queues() []Queue
-	// Lanes returns the statistics of a queue by task type: workflow and activity.
+	// QueueStats returns the statistics of a queue by task type: workflow and activity.
 	Lanes(ctx context.Context, queue string) ([]Lane, error)
 	Database(ctx context.Context) (DatabaseFigures, error)
 	Engine(ctx context.Context) (EngineFigures, error)
@@ -80,7 +80,7 @@ type LaneView struct {
 	Added   float64      `json:"added" doc:"a second, over the last half minute"`
 	Taken   float64      `json:"taken" doc:"a second, over the last half minute"`
 
-	handover string // see ops.Handover
+	handover string // the advice of ops.DescribeIdleVersions, or ""
 }
 
 // WorkerView is a worker process that polls a queue.

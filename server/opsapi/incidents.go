@@ -97,6 +97,7 @@ func (s *Service) incidentRuns(ctx context.Context, _ *rest.None) (*rest.Reply[R
 	return rest.ReplyOf(s.detectorRuns(ctx))
 }
 
+// detectorRuns returns the last run of each detector, and how stale the incident list may be.
 func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 	runs, err := s.Incidents.Runs(ctx)
 	if err != nil {
@@ -122,6 +123,7 @@ func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 // sweepTimeout is how long people wait for a sweep.
 const sweepTimeout = 10 * time.Second
 
+// sweepNow runs the detectors and waits for at most s.sweepTimeout. The reply says whether they have finished.
 func (s *Service) sweepNow(ctx context.Context, _ *rest.None) (*rest.Reply[Swept], error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
@@ -143,6 +145,7 @@ func (s *Service) commentIncident(ctx context.Context, in *rest.IDBody[IncidentR
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Comment, Version: in.Body.Version, Text: in.Body.Text})
 }
 
+// resolveIncident closes an incident by hand, even if its cause persists.
 func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentReason]) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// repairInEngine applies a technical repair to one case: an operation on its workflow, or the redelivery of its failed messages.
 func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number string) error {
 	by := record.RepairRequest{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
 	switch order.Remedy {
@@ -30,6 +31,7 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 	return fmt.Errorf("remedy %s does nothing", order.Remedy)
 }
 
+// getWorkflowState returns the engine's state of a visible case's workflow. Operators also get a link to Temporal's console.
 func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

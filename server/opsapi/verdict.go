@@ -88,6 +88,7 @@ func (v RunsView) freshness() module.Condition {
 	return module.Condition{Level: module.LevelNormal, Text: "检测于 " + ops.FormatDuration(lag) + "前"}
 }
 
+// conditions returns the lines of the health page about the age of the incident list and about each failing detector.
 func (v RunsView) conditions() []module.Condition {
 	all := []module.Condition{v.Fresh}
 	for _, r := range v.Runs {
@@ -137,6 +138,7 @@ func (v HealthView) troubles() []Trouble {
 	return found
 }
 
+// troubles returns the problems of a queue: a failed query, or task types that no worker polls or that have a stale backlog.
 func (q QueueView) troubles() []module.Condition {
 	if q.Error != "" {
 		return []module.Condition{{Level: module.LevelDegraded, Text: q.Error}}
@@ -171,6 +173,7 @@ func describeBacklog(lanes ...LaneView) string {
 	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
 }
 
+// troubles returns the problems of the database: no answer or a slow one, lagging commands or messages, too many connections.
 func (v DatabaseView) troubles() []module.Condition {
 	f := v.Figures
 	if f == nil {
@@ -196,6 +199,7 @@ func (v DatabaseView) troubles() []module.Condition {
 	return found
 }
 
+// troubles returns a problem if the engine does not answer, or answers slowly.
 func (v EngineView) troubles() []module.Condition {
 	switch {
 	case v.Figures == nil:

@@ -81,12 +81,14 @@ type DueTask struct {
 	Left      *procedure.TimeLeft `json:"left,omitempty"`
 }
 
+// dueFilter returns the store's filter for the deadline board, and today's date.
 func (s *Service) dueFilter(in BoardFilter) (record.DueFilter, calendar.Date) {
 	now := s.Clock.Now()
 	today := calendar.DateOf(now)
 	return record.DueFilter{Now: now, Last: today.AddDays(in.Days).String(), Unit: in.Unit}, today
 }
 
+// getDeadlineBoard counts the open tasks that the session sees, by unit and due day.
 func (s *Service) dueBoard(ctx context.Context, in *BoardFilter) (*rest.Reply[DueBoardView], error) {
 	f, today := s.dueFilter(*in)
 	cells, err := s.Reader.DueBoard(ctx, access.From(ctx).Scope, f)
@@ -135,6 +137,7 @@ func unitName(units map[string]record.Unit, code string) string {
 	return cmp.Or(units[code].Name, code)
 }
 
+// withNamesOn returns a copy of units with the names that they had at the end of a day.
 func withNamesOn(units map[string]record.Unit, day calendar.Date) map[string]record.Unit {
 	end := time.Date(day.Year, time.Month(day.Month), day.Day+1, 0, 0, 0, 0, calendar.Zone)
 	named := make(map[string]record.Unit, len(units))
@@ -160,6 +163,7 @@ func codesInTreeOrder[V any](units map[string]record.Unit, rows map[string]V) []
 	})
 }
 
+// listDueTasks lists the tasks of one column or cell of the deadline board.
 func (s *Service) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Reply[record.Page[DueTask]], error) {
 	f, _ := s.dueFilter(in.BoardFilter)
 	f.Column = in.Column

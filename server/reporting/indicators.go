@@ -90,6 +90,7 @@ func (s *Service) resolveIndicatorQuery(ctx context.Context, in IndicatorChoice)
 	return q, sheet, err
 }
 
+// computeIndicators scores every indicator of the district's sheet for one unit and period.
 func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
 	units := access.From(ctx).Units()
 	q, sheet, err := s.resolveIndicatorQuery(ctx, *in)
@@ -144,6 +145,7 @@ func countCommunities(top record.Unit, units map[string]record.Unit) int {
 	return n
 }
 
+// listIndicatorItems lists the items from which one indicator is computed.
 func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
 	q, sheet, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
 	if err != nil {

@@ -42,6 +42,7 @@ type IndicatorStage struct {
 	Options []procedure.Option `json:"options"`
 }
 
+// findGovernedDistrict returns a unit of the administrator's area, and refuses one that is not a district.
 func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {
@@ -50,6 +51,7 @@ func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record
 	return u, err
 }
 
+// getIndicatorSheet returns a district's indicator sheet, with the procedures and registers that can be its sources.
 func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
 	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {

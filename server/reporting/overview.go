@@ -83,6 +83,7 @@ func (c *OverviewCounts) add(n record.CaseCount) {
 	c.Soon += n.Focus[record.FocusSoon]
 }
 
+// getOverview counts the open, late and stuck cases of an area, by procedure and by street.
 func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
 	scope := access.From(ctx).Scope
 	units := access.From(ctx).Units()
@@ -146,6 +147,7 @@ func coveredUnits(scope record.Scope, units map[string]record.Unit, area string)
 	return covered
 }
 
+// causesOf returns the number of stuck cases for each cause that has any.
 func causesOf(o record.Overview) (causes []OverviewCause) {
 	for _, focus := range record.StuckCauses() {
 		cause := OverviewCause{Focus: focus, Title: focus.Title()}
@@ -178,6 +180,7 @@ func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, other
 	return topics, others
 }
 
+// countKind returns the counts of one procedure's cases, in total and by segment.
 func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 	k := OverviewKind{Kind: p.Kind, Name: p.Name, Ended: o.Ended[p.Kind]}
 	for _, n := range o.Segments {

@@ -108,11 +108,13 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 	return list, nil
 }
 
+// listImportTargets lists the registers into which the session may import.
 func (s *Service) registerTargets(ctx context.Context, _ *struct{}) (*rest.Reply[[]RegisterTarget], error) {
 	return rest.ReplyOf(s.listTargets(ctx))
 }
 
-// findTarget returns the chosen target, and its register without the stored rows.
+// findTarget returns the chosen target of an import, and its register without the stored rows. It refuses a session that may not
+// import into that register.
 func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
 	list, err := s.listTargets(ctx)
 	if err != nil {
@@ -135,6 +137,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 	return t, r, nil
 }
 
+// getRegisterTemplate returns the empty workbook for an import into a register.
 func (s *Service) registerTemplate(ctx context.Context, in *RegisterTargetChoice) (*rest.Stream, error) {
 	t, r, err := s.findTarget(ctx, *in)
 	if err != nil {
@@ -160,6 +163,7 @@ func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r register
 	return report, upload.Name, err
 }
 
+// loadStoredRows fills r with the register's columns, the rows that the session may read, and the identifier of rows.
 func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *registers.Register) error {
 	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
@@ -176,6 +180,7 @@ func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *regis
 	return err
 }
 
+// checkRegister reports what an uploaded file would add to a register or change in it. Nothing is stored.
 func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*rest.Reply[RegisterReport], error) {
 	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {
@@ -190,6 +195,7 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 	return rest.Answer(RegisterReport{report}), err
 }
 
+// importRegister stores the rows of an uploaded file. It refuses an unconfirmed report, open questions, and bad rows unless they are skipped.
 func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (*rest.Reply[record.RegisterImport], error) {
 	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {

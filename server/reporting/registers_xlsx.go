@@ -64,6 +64,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.S
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
+// registerLine returns a row of a register as the cells of a spreadsheet.
 func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units map[string]record.Unit) []any {
 	line := []any{cellText(row.Name, units)}
 	for _, c := range columns[1:] {

@@ -32,7 +32,7 @@ type Figures struct {
 	Dated           int `json:"dated"` // had a deadline; the denominator of LatePercent
 	Late            int `json:"late"`
 	LatePercent     int `json:"late_percent"` // rounded down
-	Silent          int `json:"silent"`       // of late: nobody answered (逾期未反馈)
+	Silent          int `json:"silent"`       // the late tasks that nobody answered (逾期未反馈)
 	Returned        int `json:"returned"`     // sent the case back
 	ReturnedPercent int `json:"returned_percent"`
 	Yellow          int `json:"yellow"` // had a yellow card at worst
@@ -65,7 +65,7 @@ type KindFigures struct {
 	Kind     procedure.Kind `json:"kind"`
 	Name     string         `json:"name"`
 	Segments []string       `json:"segments"`
-	Cases    int            `json:"cases"` // in which something was answered
+	Cases    int            `json:"cases"` // cases in which a task was answered
 	Figures  Figures        `json:"figures"`
 	Stages   []StageFigures `json:"stages"`
 }
@@ -95,7 +95,7 @@ type PerformanceView struct {
 	Kind    procedure.Kind `json:"kind,omitempty"`
 	Unit    string         `json:"unit,omitempty"`
 	Name    string         `json:"name,omitempty"` // of the unit
-	Cases   int            `json:"cases"`          // in which something was answered; Figures count answers
+	Cases   int            `json:"cases"`          // cases in which a task was answered; Figures count answers
 	Figures Figures        `json:"figures"`
 	Months  []MonthFigures `json:"months" doc:"the months of the period, and at least six to its end"`
 	Kinds   []KindFigures  `json:"kinds"`
@@ -107,6 +107,7 @@ func (s *Service) getPerformance(ctx context.Context, in *reportInput) (*rest.Re
 	return rest.ReplyOf(s.buildReport(ctx, in))
 }
 
+// buildReport computes the performance report of a period from the tasks and waits that the session sees.
 func (s *Service) buildReport(ctx context.Context, in *reportInput) (PerformanceView, error) {
 	f := record.SpellFilter{Kind: in.Kind, Unit: in.Unit}
 	var err error
@@ -237,6 +238,7 @@ func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, uni
 	return late, err
 }
 
+// unitFigures returns the figures of each unit that has answered tasks or has overdue ones, in the order of the tree.
 func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[string]int) []UnitFigures {
 	by := tallies{}
 	for _, s := range sums {
@@ -254,7 +256,7 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 	return rows
 }
 
-// kindFigures returns the figures of the procedures with answered tasks, and of the procedure only even without any.
+// kindFigures returns the figures of each procedure with answered tasks. The procedure named by only is listed even without any.
 func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind) []KindFigures {
 	var list []KindFigures
 	for _, p := range catalog {
@@ -300,6 +302,7 @@ func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	return period.String(), period.N
 }
 
+// waitFigures returns the figures of the waits for each outside party, the longest total first.
 func waitFigures(sums []record.SpellSum) []WaitFigures {
 	by := tallies{}
 	for _, s := range sums {

@@ -48,6 +48,7 @@ type correctionInput struct {
 	}]
 }
 
+// loadVersionAndForm returns the published definition on which a case runs, and the case's current form.
 func (s *Service) loadVersionAndForm(ctx context.Context, k record.Case) (*flow.Published, []byte, error) {
 	version, err := s.Cases.Definitions.Published(ctx, k.Kind, k.Version)
 	if err != nil {
@@ -151,6 +152,7 @@ func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 	return "请最迟 " + last + "补正。"
 }
 
+// correctAsResident submits an applicant's corrected form with a tracking code, and returns the updated case.
 func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*rest.Reply[Followed], error) {
 	sent := in.RawBody.Data()
 	filed, err := s.findFilingByCode(ctx, sent.Code)

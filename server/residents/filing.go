@@ -83,6 +83,7 @@ type PublicReceipt struct {
 	Texted bool   `json:"texted,omitempty" doc:"number and result go to the resident's mobile number as SMS"`
 }
 
+// listPublicForms lists the procedures that residents can file, with their fields, communities and privacy notices.
 func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -119,6 +120,7 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 	return rest.Answer(append(reports, others...)), nil
 }
 
+// audienceOf returns the audience of a definition's privacy notice: reporters for the template "report", otherwise applicants.
 func audienceOf(d *flow.Definition) personal.Audience {
 	if d.Template == "report" {
 		return personal.Reporter
@@ -185,6 +187,7 @@ func CodeOf(key string) string {
 	return fmt.Sprintf("%016d", binary.BigEndian.Uint64(sum[:])%1e16)
 }
 
+// filePublicly files a resident's case without an account, and returns its number and tracking code.
 func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.Reply[PublicReceipt], error) {
 	sent, code := in.RawBody.Data(), CodeOf(rest.CallOf(ctx).Key)
 	p, _ := s.Cases.Procedure(procedure.Kind(sent.Kind))

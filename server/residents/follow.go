@@ -89,7 +89,8 @@ func normalizeCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// findFilingByCode finds the latest filing of a tracking code. Codes cannot be guessed; the rate limit only deters attempts.
+// findFilingByCode returns the latest filing of a tracking code, or errObjectorsCode for the code of an objection. Wrong codes count
+// towards a rate limit, which only deters attempts: codes cannot be guessed.
 func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Command, error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(typed)))
 	if err != nil {
@@ -108,6 +109,7 @@ func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Co
 	return s.followReopenings(ctx, typed, first)
 }
 
+// followCase returns the progress of the case or the objection that a tracking code belongs to.
 func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (*rest.Reply[Followed], error) {
 	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if errors.Is(err, errObjectorsCode) {
@@ -119,6 +121,7 @@ func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (
 	return s.buildResidentView(ctx, filed)
 }
 
+// buildResidentView returns a case as its resident sees it: its steps, deadline and letters, and what the resident can do now.
 func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (*rest.Reply[Followed], error) {
 	kind, _ := s.Cases.Procedure(filed.Filing.Kind)
 	out := Followed{Number: filed.Case, Name: kind.Name, Open: true, Sentence: "已收到，正在登记。", Steps: []FollowedStep{{At: filed.At, Text: "您提交了这件事"}}}
@@ -225,6 +228,7 @@ func (f *Followed) addTask(t record.Task) {
 	}
 }
 
+// answerAsResident carries out a resident's answer, withdrawal, or request to separate or reopen a case, and returns the updated case.
 func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAnswer]) (*rest.Reply[Followed], error) {
 	b := in.Body
 	filed, err := s.findFilingByCode(ctx, b.Code)
@@ -258,6 +262,7 @@ func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func
 
 var errNotAsked = procedure.Conflictf("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
 
+// checkAnswerAllowed refuses an answer that the resident is not offered now, or that lacks a required opinion.
 func (s *Service) checkAnswerAllowed(ctx context.Context, filed record.Command, b ResidentAnswer) error {
 	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
@@ -284,6 +289,7 @@ func checkAnswerIn(asks []FollowedAsk, b ResidentAnswer) error {
 	return nil
 }
 
+// storeAnswer validates a resident's answer and stores it as a command: to answer a task, or to withdraw or separate the case.
 func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err

@@ -85,6 +85,7 @@ func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.C
 	return k, notices[i], err
 }
 
+// getPublicNotice returns a notice that takes objections. After the last day for objections it omits the title and the text.
 func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
 	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
@@ -111,6 +112,7 @@ func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Repl
 	return rest.Answer(out), nil
 }
 
+// objectPublicly raises an objection to a notice without an account, and returns its tracking code.
 func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObjection]) (*rest.Reply[PublicReceipt], error) {
 	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
@@ -120,6 +122,7 @@ func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObje
 	return s.raiseObjection(withResidentCaller(ctx, k.District, call.Digest), CodeOf(call.Key), k, n, procedure.ResidentOf(k.District), in.Body)
 }
 
+// takeObjection raises an objection that a clerk has received at a counter, and returns the tracking code for the objector.
 func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterObjection]) (*rest.Reply[PublicReceipt], error) {
 	k, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
 	if err != nil {

@@ -95,6 +95,7 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	return s.buildResidentView(ctx, *stored)
 }
 
+// storeReopening stores the filing of a new case that follows a completed one, with a copy of its form and attachments.
 func (s *Service) storeReopening(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err

@@ -87,6 +87,7 @@ func readAttachments(d *flow.Definition, form, current []byte, files []huma.Form
 	return all, nil
 }
 
+// read loads an uploaded file into p. It refuses a file that is too large, or is neither a PDF nor a picture.
 func (p *sentAttachment) read(f huma.FormFile) (err error) {
 	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。", p.field.Title, p.at+1)
 	if f.Size > maxPDFBytes {

@@ -67,6 +67,7 @@ func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
 	return func() { _ = c.SetReadDeadline(time.Time{}) } // it could be set, so it can be lifted
 }
 
+// parseLimitedUpload parses a multipart body, and refuses one that is too large or incomplete.
 func limitUpload(g *gin.Context) error {
 	const overhead = 64 << 10 // of the form around the file
 	if g.Request.ContentLength > MaxFile+overhead {

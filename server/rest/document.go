@@ -22,7 +22,8 @@ func Config(doc *huma.OpenAPI) huma.Config {
 // only the OpenAPI document and take most of the time of registering routes.
 type RequestsOnly struct{ huma.Registry }
 
-// Schema implements huma.Registry. The hint for a body begins with the name of the type that contains it.
+// Schema returns an empty schema for a response body, and the wrapped registry's schema otherwise. The hint for a body begins with
+// the name of the type that contains it.
 func (r RequestsOnly) Schema(t reflect.Type, allowRef bool, hint string) *huma.Schema {
 	if strings.HasPrefix(hint, "Reply[") || strings.HasPrefix(hint, "StatusReply[") {
 		return &huma.Schema{}

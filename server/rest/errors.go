@@ -50,7 +50,7 @@ func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
 // GetStatus returns the HTTP status.
 func (p *Problem) GetStatus() int { return p.Status }
 
-// ContentType implements huma.ContentTypeFilter.
+// ContentType returns ProblemType. It implements huma.ContentTypeFilter.
 func (p *Problem) ContentType(string) string { return ProblemType }
 
 // GetHeaders returns the response headers of the problem.

@@ -33,6 +33,7 @@ func parseUpload(r *http.Request) error {
 	return err
 }
 
+// copyParts copies a multipart body and normalises its text fields, which may hold maxFields bytes together.
 func copyParts(to *multipart.Writer, from *multipart.Reader) error {
 	for left := int64(maxFields); ; {
 		part, err := from.NextRawPart()

@@ -53,6 +53,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容没有传完整，请检查网络后重试。")
 }
 
+// readForm parses a URL-encoded or multipart form and normalises its texts.
 func readForm(r *http.Request) (f Form, err error) {
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
 		err := r.ParseForm()
@@ -82,6 +83,7 @@ func readForm(r *http.Request) (f Form, err error) {
 	}
 }
 
+// add reads one part of a multipart body into the form, as a file or a text field.
 func (f *Form) add(part *multipart.Part) error {
 	content, err := io.ReadAll(part)
 	switch {

@@ -47,12 +47,12 @@ func KeyParam() *huma.Param {
 
 type callKey struct{}
 
-// WithCall returns a context that carries a call.
+// WithCall returns a context that carries the user, idempotency key and digest of a request.
 func WithCall(ctx context.Context, c idempotency.Call) context.Context {
 	return context.WithValue(ctx, callKey{}, c)
 }
 
-// CallOf returns the call of a request's context.
+// CallOf returns the user, idempotency key and digest that WithCall has put into a context, or the zero value.
 func CallOf(ctx context.Context) idempotency.Call {
 	c, _ := ctx.Value(callKey{}).(idempotency.Call)
 	return c
@@ -78,6 +78,8 @@ func Once[I, O any](h Handler[I, O]) Binder {
 	}
 }
 
+// runOnce returns the response stored under the request's idempotency key, or else runs h and stores its response. An error of h
+// releases the key.
 func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[I, O]) (*O, error) {
 	c := CallOf(ctx)
 	stored, fresh, err := onces.ReserveKey(ctx, c.User, c.Key, c.Digest)

@@ -31,7 +31,7 @@ func EnumOf[T Enumeration[T]]() Alias { return Alias{reflect.TypeFor[T](), refle
 // enum provides the schema of T.
 type enum[T Enumeration[T]] string
 
-// Schema implements huma.SchemaProvider.
+// Schema returns a string schema that allows the values of T.
 func (enum[T]) Schema(huma.Registry) *huma.Schema {
 	s := &huma.Schema{Type: huma.TypeString}
 	for _, v := range T("").Values() {

@@ -33,8 +33,10 @@ type strictError struct {
 
 const strictMark = "\x00strict\x00"
 
+// Error encodes the code, path and text in a message that parseStrictError decodes.
 func (e *strictError) Error() string { return strictMark + e.code + "\x00" + e.path + "\x00" + e.text }
 
+// parseStrictError decodes the message of a strictError. ok is false for any other message.
 func parseStrictError(message string) (e ProblemError, ok bool) {
 	rest, marked := strings.CutPrefix(message, strictMark)
 	parts := strings.SplitN(rest, "\x00", 3)
@@ -120,7 +122,8 @@ func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 	return json.Marshal(tree)
 }
 
-// parse refuses what strictFormat refuses regardless of types. Numbers stay as written.
+// parse decodes one JSON value into maps and slices, with normalised texts and numbers as written. It refuses invalid UTF-8,
+// duplicate names, control characters, excessive size and trailing data.
 func (p *parser) parse(data []byte) (any, error) {
 	if !utf8.Valid(data) {
 		return nil, &strictError{"input.encoding", "", "内容不是有效的 UTF-8 文字"}
@@ -220,6 +223,7 @@ func (p *parser) parseClosingDelimiter(path string) error {
 	return nil
 }
 
+// childPath appends a member's name to a path, and shortens a long name for use in a message.
 func childPath(path, name string) string {
 	const longest = 60 // of a name in a message
 	if r := []rune(name); len(r) > longest {

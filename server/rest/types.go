@@ -79,6 +79,7 @@ func StoredFile(log *slog.Logger, name, kind string, size int64, content io.Read
 	return storedFile(log, Disposition(name), "sandbox; default-src 'none'", kind, size, content)
 }
 
+// storedFile returns a download of content with the given Content-Disposition and Content-Security-Policy, and closes content once sent.
 func storedFile(log *slog.Logger, disposition, policy, kind string, size int64, content io.ReadCloser) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
 		defer content.Close()

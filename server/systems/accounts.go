@@ -44,8 +44,8 @@ func (s *Service) isInOffice(ctx context.Context, login string, a record.Service
 	return !person.User.Disabled && slices.ContainsFunc(person.Posts, near), err
 }
 
-// isStillResponsible reports whether an account's responsible person still holds a post in its unit, or else works in all the units held
-// when an administrator last saved the account.
+// isStillResponsible reports whether an account's responsible person is in office, and either works in the account's unit or has
+// left no unit since an administrator last saved the account.
 func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return false, err
@@ -110,6 +110,7 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 	return ctx, a, nil
 }
 
+// listAccounts lists the service accounts that the session may see, with the choices of their forms.
 func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
 	who := access.From(ctx)
 	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
@@ -157,6 +158,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) 
 	return s.finishAccountChange(ctx, code)
 }
 
+// changeAccount replaces the settings of a service account, or disables or enables it.
 func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
 	ctx, old, err := s.authorizeAccount(ctx, in.Code, toChange)
 	if err != nil {
@@ -187,6 +189,7 @@ func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.R
 	return rest.Answer(a), nil
 }
 
+// applyTo returns a with these settings, normalised.
 func (in ServiceSettings) applyTo(a record.ServiceAccount) record.ServiceAccount {
 	a.Name, a.Unit, a.Responsible = strings.TrimSpace(in.Name), in.Unit, strings.TrimSpace(in.Responsible)
 	a.Scopes, a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Scopes))), slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
@@ -194,11 +197,13 @@ func (in ServiceSettings) applyTo(a record.ServiceAccount) record.ServiceAccount
 	return a
 }
 
+// sameGrant reports whether two accounts have the same name, unit, responsible person, scopes and procedures.
 func sameGrant(a, b record.ServiceAccount) bool {
 	return a.Name == b.Name && a.Unit == b.Unit && a.Responsible == b.Responsible && slices.Equal(a.Scopes, b.Scopes) && slices.Equal(a.Kinds, b.Kinds)
 }
 
-// checkGrant refuses settings that the session's administrator may not give an account. old is empty for a new one.
+// checkGrant refuses settings that the session's administrator may not give an account, and requires re-authentication. old is the
+// zero value for a new account.
 func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) error {
 	unit, err := s.Access.GovernedUnit(ctx, a.Unit)
 	if err != nil {

@@ -127,6 +127,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 		occasion: fmt.Sprint(current.ID, ".", left <= lastWarning)})
 }
 
+// pushConcerns returns a concern if a subscription's receiver has answered 410, or if pushes of an active subscription fail.
 func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	host := v.Receiver
 	if u, err := url.Parse(v.Receiver); err == nil {
@@ -167,6 +168,7 @@ func (s *Service) remindOrLog(ctx context.Context, a record.ServiceAccount) {
 	}
 }
 
+// remind queues a message to an account's responsible person for each concern that calls for one.
 func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 	_, concerns, err := s.inspect(ctx, a)
 	var messages []notify.Message
@@ -185,10 +187,11 @@ func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 // detector finds the incidents of service accounts.
 type detector struct{ *Service }
 
-// Kind implements ops.Detector.
+// Kind returns ops.Systems.
 func (detector) Kind() ops.Kind { return ops.Systems }
 
-// Detect implements ops.Detector. No case waits for a push, so a finding lists none.
+// Detect returns a finding for each concern of a service account that counts as an incident. No case waits for a push, so a finding
+// lists no cases.
 func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
 	all, err := d.Store.ServiceAccounts(ctx, "")
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// readFeed returns the next page of case events that the caller may see.
 func (s *Service) readFeed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage], error) {
 	q := events.Query{Case: in.Case, Limit: in.Limit}
 	for _, t := range in.Types {
@@ -32,6 +33,7 @@ func (s *Service) readFeed(ctx context.Context, in *feedInput) (*rest.Reply[Feed
 	return rest.Answer(FeedPage{Items: b.Events, Next: strconv.FormatInt(b.Next, 10), More: b.More}), err
 }
 
+// parseCursor returns a cursor's position in the feed: the newest change for "now", and 0 for "".
 func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error) {
 	if cursor == "now" {
 		return s.Store.LastChange(ctx)
@@ -71,6 +73,7 @@ func (s *Service) checkReceiver(address string) error {
 	return nil
 }
 
+// subscribe creates a subscription to an account's future events, after re-authentication, and returns its signing secret.
 func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscription]) (*rest.Reply[SubscriptionSecret], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
@@ -131,6 +134,7 @@ func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, er
 	return &rest.Done{}, s.Store.DeleteSubscription(ctx, a.Code, in.ID)
 }
 
+// rotateSecret replaces a subscription's signing secret, after re-authentication. The former secret also signs for events.Overlap.
 func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[SubscriptionSecret], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
@@ -178,6 +182,7 @@ func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
 	return &rest.Done{}, s.Store.QueueTestPush(ctx, in.Code, p, now)
 }
 
+// resendPushes queues one delivery of a subscription again, or all that have failed.
 func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Reply[Resent], error) {
 	ctx, err := s.authorizeSending(ctx, in.PartPath)
 	if err != nil {

@@ -16,6 +16,8 @@ const (
 	hintLength       = 4
 )
 
+// issueToken creates a token for a service account and returns its text, which is not stored. Only the responsible person may do so,
+// after re-authentication.
 func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*rest.Reply[IssuedToken], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toIssue)
 	if err != nil {

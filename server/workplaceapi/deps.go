@@ -89,6 +89,7 @@ func (s *Service) getStatus(ctx context.Context, _ *rest.None) (*rest.Reply[Work
 	return rest.Answer(v), err
 }
 
+// conditions returns a line of the health page for each problem of the app.
 func (s *Service) conditions(ctx context.Context) (list []module.Condition, err error) {
 	troubles, _, err := s.Link.Troubles(ctx)
 	for _, t := range troubles {
@@ -102,6 +103,7 @@ type detector struct{ link *workplace.Link }
 
 func (detector) Kind() ops.Kind { return ops.Workplace }
 
+// Detect returns a finding for each problem of the app, and none if there is no app.
 func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
 	if d.link == nil {
 		return nil, nil

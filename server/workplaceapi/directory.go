@@ -36,6 +36,8 @@ type DirectoryPart struct {
 	Pending []workplace.Department `json:"pending" doc:"departments found in this step"`
 }
 
+// readDirectory returns the members and subdepartments of the pending departments in the app's directory. Without any it returns the
+// top departments and writes an audit entry.
 func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep]) (*rest.Reply[DirectoryPart], error) {
 	if s.Link == nil {
 		return nil, errOff
@@ -74,6 +76,7 @@ type tableInput struct {
 	}]
 }
 
+// convertDirectoryToTable turns the members that readDirectory has returned into a table for the staff import. Nothing is stored.
 func (s *Service) directoryTable(ctx context.Context, in *tableInput) (*rest.Reply[staff.DirectoryTable], error) {
 	if s.Link == nil {
 		return nil, errOff

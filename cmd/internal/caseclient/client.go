@@ -105,13 +105,15 @@ func (r refusal) Error() string {
 // transientError is a failure after which the same request may succeed.
 type transientError struct {
 	error
-	pause time.Duration // that the server has asked for
+	pause time.Duration // the delay that the server has asked for
 }
 
+// get sends a GET request, with retries, and decodes the JSON response into into.
 func (c *client) get(ctx context.Context, path string, into any) error {
 	return c.sendWithRetries(ctx, request{method: http.MethodGet, path: path}, into)
 }
 
+// sendWithRetries sends a request until it succeeds or fails permanently, at most maxTries times unless c.retriesForever is set.
 func (c *client) sendWithRetries(ctx context.Context, r request, into any) error {
 	pause := c.pause
 	for try := 1; ; try++ {
@@ -138,12 +140,13 @@ func sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
+// sendOnce reloads the token, sends a request and decodes the response into into. It returns a transientError if a retry may succeed.
 func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	sent, err := http.NewRequestWithContext(ctx, r.method, c.base+r.path, bytes.NewReader(r.body))
 	if err != nil {
 		return err
 	}
-	if token, err := c.reread(); err == nil { // a file that is being written keeps the former one in use
+	if token, err := c.reread(); err == nil { // while the file is being rewritten, the former token stays in use
 		c.token = token
 	}
 	sent.Header.Set("Authorization", "Bearer "+c.token)
@@ -182,6 +185,7 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	return err
 }
 
+// explainConnectionError returns an error with advice for the user. It is a transientError if a retry may succeed.
 func explainConnectionError(host string, err error) error {
 	cause := netfault.Of(err)
 	if cause == "" {

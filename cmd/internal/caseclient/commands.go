@@ -60,6 +60,7 @@ func (o *options) newClient(c *cobra.Command) (*client, error) {
 	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 
+// argumentRange returns a validator that accepts from least to most arguments.
 func argumentRange(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) < least || len(args) > most {

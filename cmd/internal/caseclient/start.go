@@ -46,7 +46,7 @@ func startCommand(o *options) *cobra.Command {
 				return err
 			}
 			f := filing{api: api, seed: rand.Text(), in: cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}}}
-			if reference != "" { // a second run gets the files of the first
+			if reference != "" { // a second run reuses the attachments of the first
 				f.seed = reference
 			}
 			if err := f.attach(c.Context(), form, files, papers); err != nil {
@@ -113,7 +113,7 @@ func parseForm(text []byte) (form map[string]json.RawMessage, _ error) {
 
 type filing struct {
 	api  *client
-	seed string // of the idempotency keys of its uploads
+	seed string // the idempotency keys of the uploads are derived from it
 	in   cases.CaseInput
 }
 
@@ -147,6 +147,7 @@ func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, fi
 	return err
 }
 
+// upload uploads a local file as an attachment and returns its ID. The same seed, name and content give the same attachment.
 func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	file, err := os.Open(name)
 	if err != nil {

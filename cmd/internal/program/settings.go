@@ -33,7 +33,7 @@ func ReadSettings(own ...string) error {
 	return err
 }
 
-// ReadNamedSettings is ReadSettings without the default files.
+// ReadNamedSettings adds the file that GONGZHI_ENV_FILE names to the environment. It does nothing if that variable is empty.
 func ReadNamedSettings() error {
 	if os.Getenv(settingsFile) == "" {
 		return nil

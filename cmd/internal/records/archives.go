@@ -81,6 +81,7 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	return a, file, nil
 }
 
+// printArchive prints a summary of a verified archive: its number of files, and what was redacted.
 func printArchive(out io.Writer, a *archive.Archive) {
 	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.RemovedAttachments()))
 }

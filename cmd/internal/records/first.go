@@ -47,6 +47,7 @@ var fieldHints = map[string]string{
 	"parent": "上级单位的编码至多 32 个字",
 }
 
+// validateLikeAPI validates a value against the API's schema, and returns one error with a hint for each invalid field.
 func validateLikeAPI(in any) error {
 	wrong, err := rest.FieldErrors(in)
 	if err != nil || len(wrong) == 0 {

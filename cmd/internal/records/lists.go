@@ -155,6 +155,7 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	return list, err
 }
 
+// withStore opens the database, checks its keys, calls work and closes the database.
 func (d *database) withStore(c *cobra.Command, work func(*stores.Store) error) error {
 	s, err := d.open(c)
 	if err != nil {

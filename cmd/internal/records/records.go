@@ -43,6 +43,8 @@ func (d *database) addFlags(c *cobra.Command) *cobra.Command {
 	return c
 }
 
+// address returns the URL of the database: from the flag, the environment or the data folder. It refuses a folder that is missing
+// or, unless the command only verifies, has been moved to a cluster.
 func (d *database) address() (string, error) {
 	if url := cmp.Or(d.url, d.known); url != "" {
 		return url, nil
@@ -60,6 +62,7 @@ func (d *database) address() (string, error) {
 	return "sqlite:" + filepath.Join(dir, datadir.RecordFile), nil
 }
 
+// connect opens the database without checking its keys.
 func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 	url, err := d.address()
 	if err != nil {
@@ -125,6 +128,7 @@ func verifyCommand(url string) *cobra.Command {
 	return verify
 }
 
+// verifyAll verifies the hash chains and attachments of all cases and the audit log, and then the results of the cases.
 func (d *database) verifyAll(c *cobra.Command) error {
 	return d.withUnlockedStore(c, func(s *stores.Store, cfg config.Config) error {
 		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
@@ -155,6 +159,7 @@ func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store, c
 	})
 }
 
+// printVerification prints the result of verifying a hash chain, and returns an error if the chain is broken.
 func printVerification(out io.Writer, of string, v record.Verification) error {
 	fmt.Fprintf(out, "%s：%d 条记录，链尾 %s\n", of, v.Events, v.Head)
 	for _, b := range v.Broken {

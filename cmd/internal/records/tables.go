@@ -11,13 +11,14 @@ import (
 	"gongzhi/internal/domain/table"
 )
 
+// tableFile is a spreadsheet to import, with the answers that the command line gives to questions about it.
 type tableFile struct {
 	name    string
 	content []byte
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
-// readWithAnswers calls once with the answers given so far, and again as long as they raise further questions that f answers.
+// readWithAnswers calls once to read the table, and calls it again with more answers as long as f answers any of its questions.
 func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table.Question, error)) error {
 	answers := map[string]string{}
 	for {

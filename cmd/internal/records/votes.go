@@ -20,7 +20,7 @@ import (
 	"gongzhi/verify"
 )
 
-// voteCommand recounts a vote. It opens no database: the file is all it needs.
+// voteCommand returns the command that recounts a vote from its export. It opens no database.
 func voteCommand() *cobra.Command {
 	var key string
 	var points, receipts []string
@@ -38,7 +38,7 @@ func voteCommand() *cobra.Command {
 			var r verify.Report
 			err := withInput(c, args[0], func(in io.Reader) (err error) {
 				file := bufio.NewReader(in)
-				start, _ := file.Peek(1 << 10) // what cannot be read now cannot be read later either
+				start, _ := file.Peek(1 << 10) // Verify reports a read error
 				if known.Checkpoints, err = readCheckpoints(points, findVoteNumber(start)); err != nil {
 					return err
 				}
@@ -59,6 +59,7 @@ func voteCommand() *cobra.Command {
 
 var voteNumber = regexp.MustCompile(`"number":"([^"]+)"`)
 
+// findVoteNumber returns the vote's number from the first bytes of an export, or "".
 func findVoteNumber(start []byte) string {
 	if found := voteNumber.FindSubmatch(start); found != nil {
 		return string(found[1])
@@ -95,7 +96,7 @@ func readCheckpoints(paths []string, number string) ([]string, error) {
 	return kept, nil
 }
 
-// checkpointCommand compares a checkpoint with those that were kept, while there is nothing to recount yet.
+// checkpointCommand returns the command that compares a checkpoint with saved ones, while there is nothing to recount yet.
 func checkpointCommand() *cobra.Command {
 	var key string
 	var points []string
@@ -132,6 +133,7 @@ func checkpointCommand() *cobra.Command {
 	return c
 }
 
+// printComparison prints the checks of a comparison of checkpoints, and returns an error if one has failed.
 func printComparison(out io.Writer, r verify.Comparison, asJSON bool) error {
 	if asJSON {
 		if err := printJSON(out, r); err != nil {
@@ -242,6 +244,7 @@ func printChecks(out io.Writer, checks []verify.Check) {
 	fmt.Fprintf(out, "共 %d 项，核验了 %d 项\n", len(checks), made)
 }
 
+// printCount prints the totals, thresholds and outcome of a recounted vote. It prints nothing without an outcome.
 func printCount(out io.Writer, r verify.Report) {
 	if r.Outcome == "" {
 		return

@@ -69,7 +69,7 @@ func (s *Store) WriteAudit(ctx context.Context, d record.AuditEntry) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return Audit(tx, d) })
 }
 
-// WriteDailyAudit appends an audit entry unless the same person did the same to the same object on that day.
+// WriteDailyAudit appends an audit entry unless the same user did the same to the same object on that day, or ctx has no actor.
 func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(ctx)
 	if !known {

@@ -18,8 +18,8 @@ import (
 
 // What open cases wait for. The cost of each query follows what is open, never what is closed.
 
-// AwaitedBy returns every item whose last day is on or before a day, the earliest first. The task of a holder who has let
-// several rounds lapse is an item for that reason, and a second one from its last day.
+// AwaitedBy returns the items that open cases wait for and that are due or expected on or before a day, the earliest first. A task
+// whose holder has let several rounds lapse is listed for that reason, and a second time from its last day.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
 	items, err := r.PastExpectedAt(ctx, day.End())
 	if err != nil {
@@ -29,7 +29,8 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 	return sortItems(append(items, due...)), err
 }
 
-// OverdueAt implements ops.AwaitedItems. The query lists all cards so that it can scan one range of the index of open tasks for each.
+// OverdueAt returns an item for each required open task whose deadline has passed at by. The query lists all card colours so that
+// it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
@@ -46,7 +47,8 @@ func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, e
 	return list.finish(ctx)
 }
 
-// PastExpectedAt implements ops.AwaitedItems.
+// PastExpectedAt returns the items whose expected day has passed at by: tasks without a deadline or after lapsed rounds, waits,
+// paused clocks and suspended cases. It implements ops.AwaitedItems.
 func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanFiledTask, selectFiledTasks+`
@@ -158,11 +160,13 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 	return required, nil
 }
 
+// addTask appends the item of a task if it is late, with the superior that the task's stage names.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
 	l.add(item, t.Post(), t.stage.EscalateTo, t.filer)
 }
 
+// addDeadlines adds the required tasks that are past their deadline.
 func (l *itemList) addDeadlines(ctx context.Context, filed []filedTask) error {
 	tasks, err := l.requiredTasks(ctx, filed)
 	for _, t := range tasks {
@@ -192,6 +196,7 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 	return nil
 }
 
+// addWaits adds the open waits that are past their expected day, except those marked Outside.
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
 	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait], `SELECT waits.body, cases.body FROM waits
@@ -213,6 +218,7 @@ func (l *itemList) addWaits(ctx context.Context) error {
 	return nil
 }
 
+// addPauses adds the clocks that have been paused longer than expected, unless an open task or wait explains the pause.
 func (l *itemList) addPauses(ctx context.Context) error {
 	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanWithCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
 		JOIN cases ON cases.number = deadlines.case_number WHERE deadlines.paused AND cases.open = TRUE`)
@@ -247,6 +253,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 	return nil
 }
 
+// addSuspensions adds the cases that have been suspended longer than expected.
 func (l *itemList) addSuspensions(ctx context.Context) error {
 	cases, err := db.Gather(l.reader.db.Read(ctx), "suspended cases", db.ScanBody[record.Case],
 		`SELECT body FROM cases WHERE cases.open = TRUE AND `+suspendedCase)

@@ -135,7 +135,7 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage pro
 	return planner.TaskItem(t, stage, e.open[t.Case].Tasks), nil
 }
 
-// readCasesOf reads the cases of those unfinished tasks that depend on the rest of their case.
+// readCasesOf caches in e.open the cases of the unfinished tasks that may be optional, or whose expected day depends on another stage.
 func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) error {
 	var numbers, stages []string
 	for _, t := range tasks {
@@ -160,7 +160,7 @@ func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) err
 // casesPerQuery bounds the parameters of one statement.
 const casesPerQuery = 500
 
-// readCases reads the open tasks and waits of some cases, and their ended tasks of some stages.
+// readCases caches in e.open the open tasks and waits of some cases, and their ended tasks of some stages.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
 	wanted := where(stillOpen)
 	if len(stages) > 0 {

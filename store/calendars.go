@@ -34,8 +34,8 @@ func (r calendarRow) calendar() (*calendar.Calendar, error) {
 	return c, nil
 }
 
-// SaveCalendarYear loads the days off and make-up days (放假调休) of one year, in place of an earlier table of the same
-// year. Calendars are never changed: the new one is current, the old ones stay under their versions.
+// SaveCalendarYear stores and returns a new calendar version with the days off and make-up days (放假调休) of one year, in place of
+// an earlier table of that year. Calendars are never changed: the new one is current, the old ones stay under their versions.
 func (s *Store) SaveCalendarYear(ctx context.Context, table calendar.YearTable) (*calendar.Calendar, error) {
 	if err := table.Validate(); err != nil {
 		return nil, err

@@ -49,6 +49,7 @@ func (r *Reader) CurrentDesk(ctx context.Context, s record.Scope, number string)
 	return r.readDesk(ctx, s, number, " AND superseded = FALSE")
 }
 
+// readDesk reads a case with its tasks and stages in one query. ofTasks is SQL that is appended to the condition on tasks.
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
 	c := visibleTo(s, casesTable, "number")

@@ -33,7 +33,7 @@ func pathPrefixes(path string) []string {
 	return paths
 }
 
-// saveAreas stores the areaRows for the units of some holders.
+// saveAreas links each holder's case to the path of the holder's unit, and to the paths above it.
 func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
@@ -92,7 +92,7 @@ func isValidPath(path string) bool {
 	return len(path) > 2 && strings.HasPrefix(path, "/") && strings.HasSuffix(path, "/") && !strings.Contains(path, "//")
 }
 
-// Audience returns who may see one of some cases.
+// Audience returns the unit paths and holders through which a user may see at least one of the cases.
 func (r *Reader) Audience(ctx context.Context, numbers []string) (*record.Audience, error) {
 	a := &record.Audience{Paths: map[string]bool{}, Holders: map[procedure.Holder]bool{}}
 	scan := func(rows *sql.Rows) error {

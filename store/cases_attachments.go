@@ -87,7 +87,7 @@ func attachWithFields(tx *gorm.DB, number string, ids []string, papers []procedu
 	return nil
 }
 
-// eraseFieldAttachments deletes the attachments of some fields of a case. RemoveErasedFiles deletes their contents.
+// eraseFieldAttachments deletes the attachments of some fields of a case, and queues their contents for RemoveErasedFiles.
 func eraseFieldAttachments(tx *gorm.DB, number string, fields []string) error {
 	return errors.Join(
 		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND field IN ? ON CONFLICT DO NOTHING",

@@ -55,6 +55,8 @@ func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored reco
 	return stored, fresh, err
 }
 
+// markRead stores that the copy c.Task of a closed case was read, and lowers its holder's unread count. It refuses an open case
+// and a copy that was read before.
 func markRead(out *db.Script, c record.Command) error {
 	tx := out.TX
 	kase, err := db.One[caseRow](tx.Where("number = ?", c.Case), "the case", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case))

@@ -29,19 +29,21 @@ func (k countKey) columns() []string {
 // countDeltas are the changes of desk_counts in one transaction.
 type countDeltas map[countKey]int
 
+// addTask adds n to the count of the task's actor, if the task was answered.
 func (d countDeltas) addTask(t taskDoc, kind procedure.Kind, n int) {
 	if t.State == record.TaskDone && t.ActorUser+t.ActorFor != "" {
 		d[countKey{actorUser: t.ActorUser, actorFor: t.ActorFor, kind: kind}] += n
 	}
 }
 
+// addCopy adds n to the count of the copy's holder, if the copy is unread.
 func (d countDeltas) addCopy(c record.Copy, kind procedure.Kind, n int) {
 	if c.ID != "" && c.ReadAt == nil {
 		d[countKey{holderUnit: c.To.Unit, holderRole: string(c.To.Role), holderUser: c.To.User, kind: kind}] += n
 	}
 }
 
-// addFold adds what a fold has changed.
+// addFold adds the changes that a fold has made to the numbers of answered tasks and unread copies.
 func (d countDeltas) addFold(f *fold) {
 	for before, after := range f.tasks.changes {
 		d.addTask(before, f.c.Kind, -1)

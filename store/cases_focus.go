@@ -20,7 +20,8 @@ var stuckKinds = map[record.Focus][]ops.Kind{
 	record.FocusClock: {ops.Clock}, record.FocusLost: {ops.Lost}, record.FocusSilent: {ops.Silent}, record.FocusCircling: {ops.Circling},
 }
 
-// focusCondition returns the condition of a focus; ok is false for an unknown one. The empty focus selects all cases.
+// focusCondition returns the SQL condition for a preset filter of the case list, such as late or stuck; ok is false for an
+// unknown one. The empty focus selects all cases.
 func focusCondition(f record.Focus, now time.Time) (c condition, ok bool) {
 	open := where("cases.open = TRUE")
 	switch f {
@@ -47,7 +48,7 @@ func focusCondition(f record.Focus, now time.Time) (c condition, ok bool) {
 	return open.and(inIncident(kinds)), ok
 }
 
-// soonBounds returns the bounds of FocusSoon; the first is exclusive.
+// soonBounds returns the period in which a deadline counts as due soon, in microseconds; from is exclusive.
 func soonBounds(now time.Time) (from, to int64) {
 	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
 }
@@ -56,6 +57,7 @@ const suspendedCase = `cases.body LIKE '%"suspended":{%'`
 
 func isSuspended() condition { return where(suspendedCase) }
 
+// inIncident selects the cases that a live incident of one of some kinds affects.
 func inIncident(kinds []ops.Kind) condition {
 	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
 		WHERE incidents.live AND incidents.kind IN ?)`, kinds)

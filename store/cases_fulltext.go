@@ -105,7 +105,7 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition
 	return sets, nil
 }
 
-// indexClosed adds those of some cases that are closed to the full-text index, from their stored rows.
+// indexClosed adds the closed cases among numbers to the full-text index, from their stored rows.
 func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
 	texts := map[string][]string{}
 	numbers = db.Padded(numbers)

@@ -18,7 +18,7 @@ const assignedToExcludedUnit = `EXISTS (SELECT 1 FROM units AS about
 	JOIN case_areas AS assigned ON assigned.path = successor.path
 	WHERE about.code = substr(kept.role, length('kept_from:') + 1) AND assigned.case_number = kept.case_number)`
 
-// notExcluded is the condition that no exclusion covers the case whose number is in a column.
+// notExcluded is the condition that none of the exclusions hides the case whose number is in a column.
 func notExcluded(exclusions []record.Exclusion, column string) condition {
 	var terms []record.Exclusion // without units
 	var roles [][]string
@@ -46,6 +46,7 @@ func notExcluded(exclusions []record.Exclusion, column string) condition {
 	return condition{c.sql + ")", c.args}
 }
 
+// filedBefore is the condition that the case of the holder row «kept» was filed before a moment.
 func filedBefore(moment time.Time) condition {
 	return where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
 }

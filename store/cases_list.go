@@ -172,6 +172,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	return append(sets, found...), err
 }
 
+// casesWhere returns a query for the numbers of the cases that meet a condition, in the column case_number.
 func casesWhere(c condition) condition {
 	return condition{"SELECT number AS case_number FROM cases WHERE " + c.sql, c.args}
 }

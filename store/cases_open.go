@@ -26,7 +26,7 @@ func (r *Reader) CountOpen(ctx context.Context) (int64, error) {
 	return n, db.ErrorOf(result, "count the open cases")
 }
 
-// EachOpenCase iterates over the open cases. Since is when one last changed.
+// EachOpenCase calls f with the number of each open case and the time of its last change.
 func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error {
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
 		o, err := scanOpened(rows)
@@ -71,7 +71,8 @@ func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseSt
 	return procedure.CaseState(states[0]), nil
 }
 
-// OpenDesks returns the cases with open tasks, each with these tasks and with those for a post that no unit had.
+// OpenDesks returns open cases with their open tasks and their tasks held by the district's root, which stands in for a post that
+// no unit had. A case with neither is left out.
 func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	cases, err := db.Gather(r.db.Read(ctx), "open cases", db.ScanBody[record.Case], `SELECT body FROM cases WHERE open = TRUE ORDER BY number`)
 	if err != nil {

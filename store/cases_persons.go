@@ -51,7 +51,9 @@ func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	return nil
 }
 
-// CasesOfPerson implements procedure.Persons. A filing that is stored but has not started yet counts as running.
+// CasesOfPerson returns the cases of a kind whose forms had an identity number: those that are open, completed or have paid money.
+// A filing that has not started yet counts as running. seen is the person's last index row, by which indexPersons detects a
+// concurrent filing. It implements procedure.Persons.
 func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number string) (cases []procedure.PersonCase, seen int64, err error) {
 	tx := r.db.Read(ctx)
 	person, err := r.personDigest(tx, kind, number)

@@ -27,7 +27,8 @@ type preparationRow struct {
 
 func (preparationRow) TableName() string { return "preparations" }
 
-// SavePreparation stores a preparation and returns it with its new version. Version 0 adds one; any other must be the version last saved.
+// SavePreparation stores a filing that is drafted for another user to sign (代拟稿), notifies its signer or author, and returns it
+// with its new version. Version 0 adds one; any other must be the version last saved.
 func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (record.Preparation, error) {
 	read := p.Version
 	p.Version, p.At = read+1, db.Clean(p.At)

@@ -51,8 +51,8 @@ func either(list []condition) condition {
 	return condition{"(" + all.sql + ")", all.args}
 }
 
-// exists is a subquery that is run for each row; c starts with its table. OFFSET keeps PostgreSQL from hashing the table instead, which
-// takes longer with every closed case.
+// exists wraps c, which starts with a table name, in an EXISTS subquery that is run for each row. OFFSET keeps PostgreSQL from
+// hashing the table instead, which takes longer with every closed case.
 func exists(c condition) condition {
 	return condition{"EXISTS (SELECT 1 FROM " + c.sql + " LIMIT 1 OFFSET 0)", c.args}
 }
@@ -225,7 +225,8 @@ func filersOf(s record.Scope) (owners []owner) {
 	return owners
 }
 
-// holdersOf returns the holders of a scope's tasks or copies: its posts, and its people by name. For withoutRole see groupHolders.
+// holdersOf returns owners that match the tasks or copies held by a scope's posts, or by its users by name. For withoutRole see
+// groupHolders.
 func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []owner) {
 	for _, g := range s {
 		for _, h := range groupHolders(g.Holders, withoutRole) {

@@ -22,7 +22,8 @@ var (
 	_ ops.Displays       = (*Reader)(nil)
 )
 
-// Circles implements ops.Circles.
+// Circles returns an entry for each pair of stages between which an open case was returned at least least times. It fails if
+// least is below minIndexedReturns. It implements ops.Circles.
 func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 	scan := func(rows *sql.Rows) ([]ops.Circle, error) {
 		var body, unit, unitName string
@@ -56,7 +57,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 // minIndexedReturns is the number of returns from which a case is in the index that Circles uses.
 const minIndexedReturns = 3
 
-// OpenDisplays implements ops.Displays.
+// OpenDisplays returns the notices of open cases that have a last day of display, oldest first. It implements ops.Displays.
 func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	scan := func(rows *sql.Rows) (s ops.Shown, err error) {
 		var body, kase string
@@ -84,7 +85,8 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	return list, r.completeLegacyNotices(ctx, notices)
 }
 
-// Begun implements ops.Displays.
+// Begun returns, for the open cases of a kind, the named stages that they have entered and the named clocks that they have
+// started, each with the time at which it first began. It implements ops.Displays.
 func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string) ([]ops.Begun, error) {
 	scan := func(rows *sql.Rows) (b ops.Begun, err error) {
 		var body, kase string
@@ -116,7 +118,8 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		string(kind), first, string(kind), names)
 }
 
-// FailedChildTasks implements ops.FailedChildren. Other tasks are left out before they are decoded.
+// FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements
+// ops.FailedChildren.
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", db.ScanBody[record.Task], `SELECT body FROM tasks
 		WHERE open = TRUE AND body LIKE ?`, `%`+procedure.ChildFailedSuffix+`"%`)

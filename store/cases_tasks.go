@@ -51,6 +51,7 @@ type taskOrder struct {
 
 func byDue(t taskRow) int64 { return t.Due }
 
+// taskOrderOf returns the sort order that a filter asks for. It refuses an unknown inbox or order.
 func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	o, ok := taskOrders[f.Box]
 	switch {

@@ -13,6 +13,7 @@ func runningInDistrict(district string, kind procedure.Kind) condition {
 	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).and(filedIn(district))
 }
 
+// filedIn selects the cases that were filed in a district, or by a unit that is in it now. The query must join the filing units.
 func filedIn(district string) condition {
 	return either([]condition{inDistrict("cases.district", district), where("units.district = ?", district)})
 }
@@ -25,7 +26,7 @@ const (
 
 type titleRow struct{ Number, Title string }
 
-// RunningTitled implements procedure.TitledCases.
+// RunningTitled yields a district's open cases of a kind whose title satisfies match, by number. It implements procedure.TitledCases.
 func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		for after := ""; ; {
@@ -42,7 +43,8 @@ func (r *Reader) RunningTitled(ctx context.Context, district string, kind proced
 	}
 }
 
-// RejectedTitled implements procedure.TitledCases.
+// RejectedTitled yields a district's rejected cases of a kind whose title satisfies match, newest first. It looks at the last
+// rejectedTitles only. It implements procedure.TitledCases.
 func (r *Reader) RejectedTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		rejected := where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))

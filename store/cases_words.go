@@ -67,8 +67,8 @@ func formToIndex(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	return searchForm{kase: c}, list[0].Seq == 1
 }
 
-// IndexForms makes the cases searchable that an earlier release recorded, or that were moved from another database. It is safe to
-// repeat, and to run from several processes at once.
+// IndexForms adds to the search indexes the cases that are missing there: those that an earlier release recorded, or that were
+// moved from another database. It is safe to repeat, and to run from several processes at once.
 func (s *Store) IndexForms(ctx context.Context) error {
 	return s.indexMissing(s.db.Read(ctx), func(numbers []string, index func(*gorm.DB, []string) error) error {
 		return s.db.Transaction(ctx, func(tx *gorm.DB) error {

@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Claim implements procedure.ClaimReader.
+// Claim returns the current version of the optimistic lock on a subject, and the command that last raised it. The version is 0
+// if none has. It only reads: see LockClaims. It implements procedure.ClaimReader.
 func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, error) {
 	claim := procedure.Claim{Subject: subject}
 	if db.CheckText(subject) != nil { // it comes from a form that its check is going to refuse

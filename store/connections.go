@@ -24,6 +24,7 @@ type connectionRow struct {
 
 func (connectionRow) TableName() string { return "connections" }
 
+// connectionOwner returns the associated data that ties an encrypted endpoint to its connection.
 func connectionOwner(id string) string { return "connection " + id }
 
 // Connections returns a district's connections to other systems, by name. A street that has joined a district shares its own with it; of
@@ -77,6 +78,7 @@ func (s *Store) DeleteConnection(ctx context.Context, c record.Connection, entry
 	})
 }
 
+// changeConnection runs a write and its audit entry in one transaction. It refuses if the write changes no row.
 func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, change func(*gorm.DB) *gorm.DB) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := db.RequireChange(change(tx), "change a connection", record.ErrConnectionMoved()); err != nil {

@@ -72,8 +72,9 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	return all, nil
 }
 
-// SaveDefinition replaces the revision that the definition names; revision 0 creates it. The same transaction stores a published version and
-// an audit entry, if given. A definition with neither draft nor version is deleted.
+// SaveDefinition stores the next revision of a definition, and reloads the catalogue. It refuses if d.Revision is not the stored one;
+// 0 creates the definition. The same transaction stores a published version and an audit entry, if given. A definition with
+// neither draft nor version is deleted.
 func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, entry record.AuditEntry) error {
 	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
 		return err

@@ -34,7 +34,8 @@ func (r *Reader) Migration(ctx context.Context, kind procedure.Kind) (record.Mig
 	return db.Decode[record.Migration](rows[0].Body)
 }
 
-// SaveMigration replaces the revision that the order names, with an audit entry if one is given. Otherwise it returns definition.stale.
+// SaveMigration stores the next revision of the order that migrates running cases to another version of their definition, with an
+// audit entry if one is given. It returns definition.stale if m.Revision is not the stored one.
 func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry record.AuditEntry) error {
 	if err := db.CheckText(m.Reason, m.Declined); err != nil {
 		return err

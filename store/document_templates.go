@@ -57,7 +57,8 @@ func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVers
 	})
 }
 
-// JoinDocumentTemplates explains to the user that a joining street's templates give way to the district's. It changes nothing.
+// JoinDocumentTemplates adds a note to the effects of a reorganisation if the street that joins a district has its own document
+// templates: the district's apply from then on. It changes no data.
 func JoinDocumentTemplates(o *Reorganiser) error {
 	var own int64
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error

@@ -26,10 +26,10 @@ func (s *Store) DB() *db.DB { return s.db }
 // Rolls returns the keys that encrypt the people on rolls.
 func (r *Reader) Rolls() *rolls.Safe { return r.safe }
 
-// Intakes returns Options.Intakes.
+// Intakes returns each built-in procedure's code that checks a form and prepares the filing, by kind.
 func (r *Reader) Intakes() map[procedure.Kind]procedure.Intake { return r.intakes }
 
-// EngineTime returns the time of Options.Now.
+// EngineTime returns the machine's time, as opposed to case time.
 func (s *Store) EngineTime() time.Time { return s.now() }
 
 // FilterCases limits a query to the rows whose cases a scope may see. The table has the case number in "number" and the unit in "unit".

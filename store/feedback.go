@@ -37,6 +37,7 @@ type feedbackRow struct {
 
 func (feedbackRow) TableName() string { return "feedback" }
 
+// feedbackOwner and feedbackAnswerOwner return the associated data that ties an encrypted text to its row.
 func feedbackOwner(id string) string       { return "feedback " + id }
 func feedbackAnswerOwner(id string) string { return "feedback answer " + id }
 
@@ -59,6 +60,8 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	return f, nil
 }
 
+// feedbackQuery selects the feedback that f.User wrote or, with f.Received, that was sent to the user's desks. The latter leaves
+// out what is withdrawn, and what is by or about the user.
 func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *gorm.DB {
 	q := r.db.Read(ctx).Model(&feedbackRow{})
 	if f.Received {
@@ -175,6 +178,7 @@ func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) e
 		map[string]any{"state": string(record.FeedbackWithdrawn), "closed_at": db.Micros(at), "body": "", "about": "", "about_name": ""})
 }
 
+// closeFeedback applies changes to waiting feedback, queues the messages and audits it. It refuses if the feedback is closed.
 func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notify.Message, changes map[string]any) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)

@@ -25,7 +25,7 @@ type indicatorRow struct {
 	Unit   string
 	At     int64
 	Counts int    // 1 or 0: SQLite has no truth values
-	Note   string // of a row: its state
+	Note   string // why the item does not count; for a row of a register, its state
 }
 
 // indicatorQuery returns the query for the indicatorRows of a source, in the units that the scope oversees.
@@ -86,7 +86,8 @@ func (r *Reader) workedOnBy(s record.Scope, unit string) condition {
 	})
 }
 
-// IndicatorTally counts a source for a unit and those below it, as far as the scope oversees them.
+// IndicatorTally returns an indicator's denominator (all items of a source) and numerator (those that count), for a unit and those
+// below it, as far as the scope oversees them.
 func (r *Reader) IndicatorTally(ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question) (indicators.Tally, error) {
 	var t indicators.Tally
 	c, err := r.indicatorQuery(s, src, q)

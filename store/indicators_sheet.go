@@ -32,7 +32,8 @@ func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicator
 	return indicators.Sheet{Version: row.Version, Systems: systems}, err
 }
 
-// SaveIndicatorSheet replaces the version that the sheet names and audits the changes; indicators.CodeMoved if that version is stale.
+// SaveIndicatorSheet stores the next version of a district's indicators and audits the changes. It returns indicators.CodeMoved if
+// sheet.Version is not the stored one.
 func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error {
 	body, err := db.Encode(sheet.Systems)
 	if err != nil {

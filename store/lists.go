@@ -241,6 +241,7 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 	return append(items, c.Item)
 }
 
+// versionsAfter returns the rows that follow the version base, or nil if base is not among them.
 func versionsAfter(rows []listRow, base string) []listRow {
 	i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == base })
 	if i < 0 {

@@ -45,6 +45,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 	return v, err
 }
 
+// importList stores a list version with its items and its notice, and raises the version counter to it. It refuses an existing version.
 func importList(tx *gorm.DB, v record.ListVersion) error {
 	v.Case = ""
 	row, err := newListRow(v, nil)

@@ -70,7 +70,7 @@ func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today st
 
 var noticeOrder = db.Descending("notices", "published", "id")
 
-// Notices lists what was published and the filter chooses, newest first, a page at a time.
+// Notices lists the notices that match the filter and that its scope may read, newest first, a page at a time.
 func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Page[record.Notice], error) {
 	var page record.Page[record.Notice]
 	readable := readableNotices(f.Scope, f.Today)
@@ -119,7 +119,7 @@ func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
 	return list[0], nil
 }
 
-// CaseNotices returns what a case published, in the order of its record.
+// CaseNotices returns the notices of a case, in the order in which they were published.
 func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
 	var rows []noticeRow
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error; err != nil {

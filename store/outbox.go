@@ -88,7 +88,7 @@ func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
 	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"), "the cases of messages")
 }
 
-// caseState returns what the messages to those who wait for a case are derived from, after an event has been folded.
+// caseState returns the case with its procedure and tasks after an event has been folded. Progress messages are derived from it.
 func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.c.Case}
 	p, err := r.procedureOf(tx, f.c)
@@ -264,8 +264,8 @@ func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, e
 	return n, oldest, nil
 }
 
-// markObsolete marks the unread messages about the tasks of those of some cases that are closed, so that counting need not look at
-// them again. The mark changes no result: a row that another transaction holds is skipped.
+// markObsolete marks as obsolete the unread in-app messages about the tasks of the closed cases among numbers, so that counting need
+// not look at them again. The mark changes no result, so a row that another transaction holds is skipped.
 func (s *Store) markObsolete(c *db.Script, numbers []string) error {
 	rows := `SELECT deliveries.id FROM cases CROSS JOIN deliveries CROSS JOIN tasks WHERE number IN ? AND NOT cases.open
 		AND deliveries.case_number = number AND channel = 'inapp' AND deliveries.state = 'sent' AND NOT obsolete AND tasks.id = task AND NOT tasks.open`

@@ -65,7 +65,7 @@ func (r *personalRegistry) withPart(part personal.Part) []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
 }
 
-// rollsOf is the union of the features' queries for rolls.
+// rollsOf returns a query for the names of all rolls of the given features.
 func rollsOf(hooks []Personal) clause.Expr {
 	all := gorm.Expr("SELECT number FROM cases WHERE 1 = 0")
 	for _, p := range hooks {
@@ -81,6 +81,7 @@ func (r *personalRegistry) encryptLegacyRoll(tx *gorm.DB, roll string) (err erro
 	return err
 }
 
+// erase calls every feature's hook that deletes one part of a case's roll.
 func (r *personalRegistry) erase(tx *gorm.DB, number string, part personal.Part) (err error) {
 	for _, p := range r.withPart(part) {
 		err = errors.Join(err, p.Erase[part](tx, number))

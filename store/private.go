@@ -37,13 +37,14 @@ type privateKeyRow struct {
 
 func (privateKeyRow) TableName() string { return "private_keys" }
 
-// loadPrivateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
+// privateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
 type privateKey struct {
 	row    privateKeyRow
 	fields []string
 	lock   *seal.Lock // nil: erased
 }
 
+// privateOwner returns the associated data that ties an encrypted key to its case.
 func privateOwner(number string) string { return "private fields " + number }
 
 // privateFields returns the private fields of a filing's procedure, and whether the law requires keeping them («retained» in its ui.json).
@@ -67,7 +68,7 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 	return fields, ui.Retained != "", err
 }
 
-// newPrivateKey creates the key of a case. It returns nil if the form has no private fields, or the case has a key already.
+// createPrivateKey generates and stores the key of a case. It returns nil if the form has no private fields, or the case has a key.
 func (s *Store) newPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*privateKey, error) {
 	fields, retained, err := s.privateFields(tx, f)
 	if err != nil || len(fields) == 0 {
@@ -90,6 +91,7 @@ func (s *Store) newPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*
 	return &privateKey{row, fields, &lock}, nil
 }
 
+// findPrivateKey returns the row of a case's key without decrypting it, or nil if the case has none.
 func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
 	var rows []privateKeyRow
 	if err := tx.Where("case_number = ?", number).Find(&rows).Error; err != nil {
@@ -123,7 +125,8 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
 var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
-// encryptForm moves the private fields of a form into encryptedMember. After erasure it drops them.
+// encryptForm returns a form with its private fields encrypted in encryptedMember, and marks the key's row as filled. After erasure
+// it drops the fields.
 func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	if k == nil || json.Unmarshal(form, &members) != nil {
@@ -174,7 +177,7 @@ func (k *privateKey) decryptForm(form []byte) ([]byte, error) {
 	return json.Marshal(members)
 }
 
-// hasEncryptedFields is a cheap test that saves the query for a key when a form has no private fields.
+// hasEncryptedFields reports whether a stored form has encrypted private fields. It is cheap, and saves the query for a key.
 func hasEncryptedFields(form []byte) bool {
 	return bytes.Contains(form, []byte(`"`+encryptedMember+`":`))
 }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// privateRetention puts the cases that have private fields, except those that the law keeps, under the retention periods.
+// privateRetention returns the hooks that erase the private fields of cases after their retention period, except where the law
+// requires keeping them.
 func (s *Store) privateRetention() Personal {
 	return Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM private_keys WHERE filled AND NOT retained"),

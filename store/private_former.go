@@ -53,6 +53,8 @@ func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	return db.Wrap(s.db.Transaction(ctx, s.encryptLegacyDrafts), "encrypt drafts and preparations")
 }
 
+// encryptLegacyCase creates the key of a case, encrypts the private fields of its filing, events and commands, and stores the
+// hashes of the encrypted rows. It does nothing if the case has a key already, or no private fields.
 func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	var filing filingRow
 	if err := tx.Where("case_number = ?", number).Take(&filing).Error; err != nil {
@@ -99,6 +101,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	return rolls.WipeLater(tx)
 }
 
+// legacyHashesOwner returns the associated data that ties encrypted legacyHashes to their case.
 func legacyHashesOwner(number string) string { return "former hashes " + number }
 
 // encryptLegacyEvents encrypts the fields of a case's events. An event that does not match its hash gets no entry in former: it stays broken.

@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// DoubtedAnswers returns the recorded answers of a case that were stored with doubts, oldest first.
+// DoubtedAnswers returns the task and the warnings of each answer in a case that was accepted despite a doubt of its check, oldest first.
 func (r *Reader) DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error) {
 	var bodies []string
 	err := r.db.Read(ctx).Raw(`SELECT c.body FROM events AS e JOIN commands AS c ON c.id = e.command

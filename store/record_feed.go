@@ -74,7 +74,7 @@ func (s *Store) UpdateFeed(ctx context.Context) error {
 	return s.db.Script(ctx, numberChanges)
 }
 
-// Changes returns the feed after a position, oldest first.
+// Changes numbers the pending changes, and returns up to limit changes of the feed after a position, oldest first.
 func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.Change, error) {
 	if err := s.UpdateFeed(ctx); err != nil {
 		return nil, err

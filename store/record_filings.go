@@ -69,6 +69,7 @@ func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, 
 	return filing.Form, err
 }
 
+// readFiling returns a case's filing with its current form, decrypted. Without allVersions it reads only the last correction.
 func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
 	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing", db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
 	if err != nil {

@@ -66,7 +66,7 @@ func withPayload[P any](do func(f *fold, e procedure.Event, p P) error) handler 
 	}
 }
 
-// checkOnly is for events that change no projection, because readers take them from the log itself. Their payload must still decode.
+// checkOnly does nothing. With withPayload it handles the events that change no projection, but whose payload must still decode.
 func checkOnly[P any](*fold, procedure.Event, P) error { return nil }
 
 // handlers has one function per kind of event. It is never changed.
@@ -120,7 +120,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.ObjectionAnswered: func(*fold, procedure.Event) error { return nil },
 }
 
-// apply folds events in order.
+// apply folds events into the case's projections in order, and collects their messages. It refuses an unknown type of event.
 func (f *fold) apply(events []procedure.Event) error {
 	for _, e := range events {
 		h, ok := handlers[e.Type]
@@ -222,6 +222,7 @@ func worseCard(a, b string) string {
 	return cmp.Or(a, b)
 }
 
+// addHolder records that a post or user has held the case, which lets them see it.
 func (f *fold) addHolder(h procedure.Holder) {
 	row := newHolderRow(f.number, h)
 	if !slices.Contains(f.holders, row) {

@@ -35,6 +35,7 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	return "", nil
 }
 
+// findReturns returns the counter of the case's returns from one stage to another, or nil.
 func (c *caseDoc) findReturns(from, to string) *returnCount {
 	i := slices.IndexFunc(c.Returns, func(r returnCount) bool { return r.From == from && r.To == to })
 	if i < 0 {
@@ -63,6 +64,7 @@ func (c *caseDoc) uncountReturn(from, to string, round int) {
 	}
 }
 
+// maxReturns returns the highest number of times that the case was returned between the same two stages.
 func (c caseDoc) maxReturns() int {
 	most := 0
 	for _, r := range c.Returns {

@@ -43,6 +43,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	return nil
 }
 
+// foldCasePhased sets the state of a case that enters another phase, such as execution.
 func foldCasePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
 	f.c.State = p.State
 	return nil

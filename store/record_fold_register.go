@@ -113,7 +113,7 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	return err
 }
 
-// fill completes an entry that has its source, unit and time.
+// fill sets an entry's register, name, keys, readers, cells and search text from a row's values. Its source, unit and time must be set.
 func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
 	source, label := e.CaseNumber, e.CaseNumber
 	if e.ImportedBy != "" {

@@ -26,8 +26,8 @@ func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	return nil
 }
 
-// reroute applies a revision that has changed the community, or made the case a complaint. A resident's case moves to the unit where it
-// should have been filed. One that a clerk filed stays with the clerk's unit.
+// reroute applies a revision that has changed the community, or made the case a complaint, and marks its tasks as misrouted. A
+// resident's case moves to the unit where it should have been filed. One that a clerk filed stays with the clerk's unit.
 func (f *fold) reroute(a procedure.Amends) error {
 	unit := a.Community
 	switch {

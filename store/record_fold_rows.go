@@ -50,6 +50,7 @@ func (w *rowset) write(c *db.Script) error {
 	return nil
 }
 
+// flushBeforeDirectWrites sends the script's queued statements if the set has rows that are written outside the script.
 func (w *rowset) flushBeforeDirectWrites(c *db.Script) error {
 	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists)+len(w.entries) == 0 {
 		return nil

@@ -175,6 +175,7 @@ func (s *shelf[V]) get(key string) (*item[V], error) {
 	return items[key], err
 }
 
+// put adds or replaces the value of a key, and marks it as changed. seq is the event that made it.
 func (s *shelf[V]) put(key string, seq int64, value V) error {
 	items, err := s.loadedItems()
 	if err != nil {
@@ -200,6 +201,7 @@ func (s *shelf[V]) edit(key string) (*V, error) {
 	return it.markDirty(), nil
 }
 
+// markDirty marks the item as changed, remembers its stored value, and returns a pointer through which to change it.
 func (it *item[V]) markDirty() *V {
 	it.dirty = true
 	if it.stored == nil {

@@ -16,7 +16,7 @@ import (
 // How long things took (效能报表): a spell is made when a task is answered, or closed by its silence, and when a wait for somebody
 // outside ends. It follows from the events alone; the reader counts the working days.
 
-// durationRow is one spell. It names no person.
+// durationRow is one spell: the days on which a task or a wait began and ended. It names no person.
 type durationRow struct {
 	CaseNumber string
 	ID         string
@@ -50,6 +50,7 @@ func (r durationRow) values() []any {
 // epoch is day 0 of spells.
 var epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
 
+// dayNumber returns the number of days from epoch to a date.
 func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
 func dayOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
@@ -85,7 +86,7 @@ func formatPauses(list []pauseSpan, end time.Time) string {
 	return strings.Join(days, " ")
 }
 
-// putSpell replaces an earlier spell with the same id, because PostgreSQL can write a row only once in a statement.
+// putSpell collects a spell for writing. It replaces one with the same id, because PostgreSQL can write a row only once in a statement.
 func (f *fold) putSpell(row durationRow) {
 	if f.spells == nil {
 		f.spells = map[string]durationRow{}

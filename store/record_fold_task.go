@@ -258,8 +258,8 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	return f.supersede(e, t)
 }
 
-// supersede marks, in a long case, the earlier tasks that the latest one repeats. Rights, recusals and messages ask whether a user has
-// held or answered a stage, or who did so last, and the latest of such tasks answers that as well as all of them.
+// supersede marks as superseded the earlier tasks that latest repeats, if the case is long. Permissions, recusals and messages ask
+// whether a user has held or answered a stage, or who did so last, and the latest of such tasks tells that as well as all of them.
 func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
 		return nil
@@ -282,7 +282,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	return err
 }
 
-// repeats reports whether a task is a later round of another, with the same people and the same end.
+// isRepeatOf reports whether later is a later round of the task earlier, with the same people and the same outcome.
 func repeats(later, earlier *record.Task) bool {
 	if later.Stage != earlier.Stage || later.Added != earlier.Added || later.Round <= earlier.Round {
 		return false

@@ -29,7 +29,7 @@ func nextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, er
 	return n, db.ErrorOf(result, "count")
 }
 
-// SetCounter makes n the last number given, for a district that numbered cases before. It never goes back.
+// SetCounter makes n the last allocated case number, for a district that numbered cases before. It refuses to lower the counter.
 func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)

@@ -88,7 +88,8 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	return nil
 }
 
-// encryptFiling gives a numbered case the key of its private fields, completes the row of its command, and returns the form to store.
+// encryptFiling creates the key of a numbered case's private fields, writes the number and digest into the row of its command, and
+// returns the form with those fields encrypted.
 func (s *Store) encryptFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
 	key, err := s.newPrivateKey(tx, c.Case, *c.Filing)
 	if err != nil {
@@ -112,7 +113,7 @@ func newFilingRow(c record.Command, title string, form []byte) (filingRow, error
 	}, err
 }
 
-// canonicalForm sorts keys and drops white space, so that the hash of a form does not depend on how it was typed.
+// canonicalForm returns a form with sorted keys and no white space, so that its hash does not depend on how it was typed.
 func canonicalForm(form json.RawMessage) ([]byte, error) {
 	if len(form) == 0 {
 		return []byte("{}"), nil

@@ -69,6 +69,7 @@ func (w *chainVerifier) finish(chain chainRow) []record.Break {
 	return w.found
 }
 
+// verifyForm adds a break to v if the filed form does not match its hash.
 func verifyForm(tx *gorm.DB, v *record.Verification, former legacyVerifier) error {
 	filing, found, err := findFiling(tx, v.Case)
 	if !found {

@@ -279,7 +279,8 @@ func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, name
 	return e, db.ErrorOf(result, "look for a name in a register")
 }
 
-// Registered implements procedure.Registers. The values are as the forms had them, which may be those of other procedures.
+// Registered returns the values of the row with a name in a register, as far as the actor may read it, or nil. A row of the actor's
+// own unit is preferred. The values are as the forms had them, also those of other procedures. It implements procedure.Registers.
 func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
 	reader := record.RegisterReader{Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}}}
 	tx := r.db.Read(ctx)

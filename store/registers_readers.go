@@ -64,6 +64,7 @@ func documentNumber(value json.RawMessage) string {
 	return normalDocument(text)
 }
 
+// normalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or "" if it is neither.
 func normalDocument(text string) string {
 	if code, valid := identity.CreditCode(text); valid {
 		return code

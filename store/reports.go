@@ -138,6 +138,7 @@ func (w workdays) fixedWidthText() string {
 	return b.String()
 }
 
+// scan reads a row of the query of SpellSums, and counts its working days if the database could not.
 func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	s := record.SpellSum{What: record.SpellTask}
 	var kind, odd string

@@ -52,6 +52,7 @@ func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Ti
 	return errors.Join(err, rows.Err(), rows.Close())
 }
 
+// countSegments sets o.Segments: the counts of open cases by procedure and segment of the stage bar.
 func (r *Reader) countSegments(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	focuses := append(record.StuckCauses(), record.FocusLate, record.FocusStuck, record.FocusSoon)
 	return countOpen(db.Fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segmentExpr()), focuses, f.Now,
@@ -60,6 +61,7 @@ func (r *Reader) countSegments(tx *gorm.DB, c condition, f record.OverviewFilter
 		})
 }
 
+// countParts sets o.Parts: the counts of open cases for each unit in f.Parts.
 func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	if len(f.Parts) == 0 {
 		return nil
@@ -70,6 +72,7 @@ func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 		func(code, _ string, n record.CaseCount) { o.Parts[code] = n })
 }
 
+// countEnded sets o.Ended: how many cases of each procedure in f.Ended have closed this year.
 func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	if len(f.Ended) == 0 {
 		return nil

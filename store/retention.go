@@ -46,7 +46,8 @@ func (r *Reader) queryRollParts(tx *gorm.DB, part personal.Part) *gorm.DB {
 		Where("number IN (?)", rollsOf(r.personal.withPart(part)))
 }
 
-// Erasures implements personal.Store.
+// Erasures returns, for each part of a case's personal data, when the case ended and when erasure was announced and done. It also
+// returns the hold that suspends erasure, or nil. It implements personal.Store.
 func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasure, *personal.Hold, error) {
 	var all []personal.Erasure
 	for _, part := range rollParts {
@@ -78,7 +79,8 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 	return all, &personal.Hold{By: holds[0].ByName, Why: holds[0].Why, At: db.Moment(holds[0].At)}, nil
 }
 
-// HoldRoll implements personal.Store.
+// HoldRoll suspends the erasure of a case's roll and private fields or, if held is false, lifts that hold. Either cancels pending
+// announcements of erasure, and is audited. It refuses if nothing is left to erase. It implements personal.Store.
 func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h personal.Hold) error {
 	if err := db.CheckText(h.By, h.Why); err != nil {
 		return err

@@ -74,6 +74,7 @@ func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number
 	return appendAuditEntry(tx, entry)
 }
 
+// eraseRollPart erases one part of a case's personal data. With the names it also deletes the attachments that show a voter's choice.
 func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) error {
 	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
 		return err

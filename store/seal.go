@@ -72,7 +72,7 @@ func (s *Store) Unlock(ring seal.Ring) {
 	s.safe.Unlock(ring)
 }
 
-// EncryptWithRing is EncryptWith for an installation that may have rotated its secret.
+// EncryptWithRing unlocks the store with a key ring, and encrypts the rows that earlier releases left in plain text.
 func (s *Store) EncryptWithRing(ctx context.Context, ring seal.Ring) error {
 	s.Unlock(ring)
 	err := rolls.EncryptLegacy(ctx, s.db, rollsOf(s.personal.withRolls()), s.personal.encryptLegacyRoll)

@@ -51,6 +51,7 @@ func (r UnitRow) unit() (u record.Unit, err error) {
 	return u, err
 }
 
+// plainName returns the unit's name without the qualifier that tells it from namesakes.
 func (r UnitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
 
 // nameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
@@ -72,7 +73,8 @@ func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, true) })
 }
 
-// PutUnit is SaveUnit, or with once AddUnit, in the caller's transaction.
+// PutUnit stores and audits a unit in the caller's transaction, and qualifies the names of its namesakes. With once it only adds
+// the unit, and returns CodeUnitExists if the code is taken.
 func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !isValidPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)

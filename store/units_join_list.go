@@ -95,7 +95,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 	return importList(o.TX, v)
 }
 
-// nextList returns a new version of the district's list, without items, whose number is higher than that of after.
+// allocateListVersion allocates and returns a new version of the district's list, without items, numbered higher than after.
 func (o *Reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)

@@ -73,7 +73,7 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 		"「%s」不在您的管辖范围内。请由两边都管的市级系统管理员办理，或者请运维人员在服务器上运行 gongzhi unit move %s %s。", to.Name, u.Code, to.Code)
 }
 
-// DescribeUnits writes the summary, and says what becomes of the units and their names.
+// DescribeUnits sets the summary of a reorganisation, and adds to its effects what becomes of the units and their names.
 func DescribeUnits(o *Reorganiser) error {
 	u, to := o.Before[o.Unit], o.Before[o.To]
 	switch {
@@ -107,7 +107,7 @@ func DescribeNewDistrict(o *Reorganiser) error {
 	return nil
 }
 
-// DescribeCases says what becomes of the running cases and open tasks.
+// DescribeCases adds to a reorganisation's effects what becomes of the running cases and open tasks.
 func DescribeCases(o *Reorganiser) error {
 	var running, tasks int64
 	err := o.TX.Table(casesTable).Where("open = ? AND number IN (SELECT case_number FROM case_holders WHERE unit IN ?)", true, o.Moved).Count(&running).Error
@@ -152,7 +152,7 @@ func MoveRegisters(o *Reorganiser) error {
 	return saveEntries(o.TX, entries)
 }
 
-// AuditReorganisation writes the entry, and a second one for the district that the unit leaves.
+// AuditReorganisation writes the audit entry of a move or merge, and a second one in the district that the unit leaves, if any.
 func AuditReorganisation(o *Reorganiser) error {
 	old, now := o.Before[o.Unit], o.After[o.Unit]
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "划转单位", Thing: now.Code, Name: old.Name, Area: now.Path}

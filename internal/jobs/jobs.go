@@ -40,7 +40,7 @@ const (
 // Status is the state of a job at one moment.
 type Status struct {
 	Name, Title string
-	Failures    int  // of the latest runs in a row
+	Failures    int  // how many runs in a row have failed
 	Failing     bool // the failures have lasted long enough to tell an operator
 	Stalled     bool // the current run should have ended long ago, and keeps the next from starting
 }

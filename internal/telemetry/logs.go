@@ -19,7 +19,7 @@ type maskingHandler struct {
 	measures *Measures
 }
 
-// Handle implements slog.Handler.
+// Handle counts a log record and passes it on with personal data masked.
 func (k maskingHandler) Handle(ctx context.Context, r slog.Record) error {
 	if k.measures != nil {
 		k.measures.lines.WithLabelValues(strings.ToLower(r.Level.String())).Inc()
@@ -32,7 +32,7 @@ func (k maskingHandler) Handle(ctx context.Context, r slog.Record) error {
 	return k.Handler.Handle(ctx, clean)
 }
 
-// WithAttrs implements slog.Handler.
+// WithAttrs returns a masking handler that adds the attributes, masked, to every record.
 func (k maskingHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	list := make([]slog.Attr, len(attrs))
 	for i, a := range attrs {
@@ -41,7 +41,7 @@ func (k maskingHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	return maskingHandler{k.Handler.WithAttrs(list), k.measures}
 }
 
-// WithGroup implements slog.Handler.
+// WithGroup returns a masking handler that puts later attributes in a group.
 func (k maskingHandler) WithGroup(name string) slog.Handler {
 	return maskingHandler{k.Handler.WithGroup(name), k.measures}
 }

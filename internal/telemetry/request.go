@@ -20,7 +20,7 @@ type Observation struct {
 
 type observationKey struct{}
 
-// ObservationOf returns the observation of a request's context.
+// ObservationOf returns the observation of a request's context, or a new, empty one outside a request.
 func ObservationOf(ctx context.Context) *Observation {
 	if k, ok := ctx.Value(observationKey{}).(*Observation); ok {
 		return k
@@ -38,7 +38,7 @@ func NoteCase(ctx context.Context, number string) {
 // requestHandler adds the request's reference and trace ID to each log record.
 type requestHandler struct{ slog.Handler }
 
-// Handle implements slog.Handler.
+// Handle adds the reference and trace ID of the request in ctx, if any, to a log record and passes it on.
 func (h requestHandler) Handle(ctx context.Context, r slog.Record) error {
 	k := ObservationOf(ctx)
 	if k.Reference == "" {
@@ -52,12 +52,12 @@ func (h requestHandler) Handle(ctx context.Context, r slog.Record) error {
 	return h.Handler.Handle(ctx, r)
 }
 
-// WithAttrs implements slog.Handler.
+// WithAttrs returns a requestHandler that adds the attributes to every record.
 func (h requestHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	return requestHandler{h.Handler.WithAttrs(attrs)}
 }
 
-// WithGroup implements slog.Handler.
+// WithGroup returns a requestHandler that puts later attributes in a group.
 func (h requestHandler) WithGroup(name string) slog.Handler {
 	return requestHandler{h.Handler.WithGroup(name)}
 }

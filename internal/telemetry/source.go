@@ -55,14 +55,14 @@ type sourceCollector struct {
 	last []prometheus.Metric
 }
 
-// Describe implements prometheus.Collector.
+// Describe sends the descriptions of the source's gauges. It implements prometheus.Collector.
 func (w *sourceCollector) Describe(to chan<- *prometheus.Desc) {
 	for _, d := range w.descs {
 		to <- d
 	}
 }
 
-// Collect implements prometheus.Collector.
+// Collect sends the source's current or cached readings. It implements prometheus.Collector.
 func (w *sourceCollector) Collect(to chan<- prometheus.Metric) {
 	for _, m := range w.readings() {
 		to <- m

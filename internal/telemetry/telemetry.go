@@ -44,7 +44,7 @@ func Tracing(ctx context.Context, getenv func(string) string, service string) (*
 // statements, so that a search by case finds them directly.
 type CaseOfParent struct{}
 
-// OnStart implements sdktrace.SpanProcessor. A span that names a case itself keeps it.
+// OnStart copies the parent span's case attribute to a new span, unless that names a case itself.
 func (CaseOfParent) OnStart(parent context.Context, s sdktrace.ReadWriteSpan) {
 	above, ok := trace.SpanFromContext(parent).(sdktrace.ReadOnlySpan)
 	if !ok || caseOf(s).Valid() {
@@ -55,13 +55,13 @@ func (CaseOfParent) OnStart(parent context.Context, s sdktrace.ReadWriteSpan) {
 	}
 }
 
-// OnEnd implements sdktrace.SpanProcessor.
+// OnEnd does nothing.
 func (CaseOfParent) OnEnd(sdktrace.ReadOnlySpan) {}
 
-// Shutdown implements sdktrace.SpanProcessor.
+// Shutdown does nothing.
 func (CaseOfParent) Shutdown(context.Context) error { return nil }
 
-// ForceFlush implements sdktrace.SpanProcessor.
+// ForceFlush does nothing.
 func (CaseOfParent) ForceFlush(context.Context) error { return nil }
 
 // caseOf returns a span's case attribute, which is not Valid if the span has none.

@@ -103,6 +103,7 @@ func inTransaction(ctx context.Context, url string, do func(pgx.Tx) error) error
 	return pgx.BeginFunc(ctx, conn, do)
 }
 
+// copyTable copies a table from SQLite to PostgreSQL, reads it back, and returns its digest. It fails if the two differ.
 func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSum, error) {
 	if err := checkColumns(ctx, tx, t); err != nil {
 		return TableSum{}, err

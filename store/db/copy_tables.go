@@ -31,6 +31,7 @@ func (t TableSum) Digest() string {
 	return hex.EncodeToString(b)
 }
 
+// add counts a row and adds its hash to the digest.
 func (t *TableSum) add(row []any) {
 	var b []byte
 	for _, value := range row {
@@ -101,6 +102,7 @@ type tableReader struct {
 	err  error // COPY reports only the text of its source's error
 }
 
+// readTable calls use with a reader of a table's rows, and returns the count and digest of the rows that it has read.
 func readTable(ctx context.Context, db *sql.DB, t table, use func(*tableReader) error) (TableSum, error) {
 	rows, err := db.QueryContext(ctx, t.selectAll())
 	if err != nil {
@@ -184,6 +186,7 @@ func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 	return sums, nil
 }
 
+// openSource opens a SQLite database read-only and lists its tables.
 func openSource(ctx context.Context, url string) (*sql.DB, []table, error) {
 	d, err := parseURLOfKind(url, sqliteKind)
 	if err != nil {

@@ -56,7 +56,7 @@ func parseCursor[K Key](list, text string) (cursor[K], error) {
 
 // Order is one way of sorting a list: by a column and then by id.
 type Order[K Key] struct {
-	list string // of the cursor
+	list string // the list's name, which marks its cursors
 	by   string // column
 	id   string // column of the id
 	desc bool
@@ -73,7 +73,7 @@ func Descending(list, by, id string) Order[int64] {
 // Alphabetic sorts a list by a column that holds text.
 func Alphabetic(list, by, id string) Order[string] { return Order[string]{list: list, by: by, id: id} }
 
-// PageSize checks the number of rows that is asked of a page; 0 is the default.
+// PageSize validates a requested page size of 1 to 200 rows and returns it. For 0 it returns the default, 50.
 func PageSize(limit int) (int, error) {
 	if limit < 0 || limit > 200 {
 		return 0, Invalid(CodeLimit, "每页条数须为 1 至 200")
@@ -81,7 +81,8 @@ func PageSize(limit int) (int, error) {
 	return cmp.Or(limit, 50), nil
 }
 
-// Page adds order, cursor and limit to a query; one row more than asked for tells whether there is another page.
+// Page adds order, cursor and limit to a query, and returns it with the page size. The query reads one extra row, which tells Cut
+// whether there is another page.
 func (o Order[K]) Page(q *gorm.DB, after string, limit int) (*gorm.DB, int, error) {
 	limit, err := PageSize(limit)
 	if err != nil {

@@ -106,7 +106,7 @@ func errUnmigrated() error {
 	return Conflict(CodeUnmigrated, "数据库尚未建表，请先运行 gongzhi migrate")
 }
 
-// schemaVersion is 0 for a database that was never migrated. It creates nothing.
+// schemaVersion returns the number of the last applied migration, or 0 for a database that was never migrated. It creates nothing.
 func schemaVersion(ctx context.Context, d database, db *sql.DB) (int64, error) {
 	exists := "SELECT name FROM sqlite_master WHERE type = 'table' AND name = '" + versionTable + "'"
 	if d.kind == postgresKind {

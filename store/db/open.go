@@ -108,6 +108,7 @@ func (d database) openPostgres(connections int) (*sql.DB, error) {
 	return limitConnections(db, err, connections)
 }
 
+// limitConnections sets the size of a pool that was just opened. err is the error of opening it, and is returned wrapped.
 func limitConnections(db *sql.DB, err error, connections int) (*sql.DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
@@ -146,6 +147,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	return opened, nil
 }
 
+// openPools checks the schema and the durability settings, and opens the pools that are needed beside writer.
 func openPools(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, error) {
 	if err := checkSchema(ctx, d, writer, o.Migrations); err != nil {
 		return nil, err

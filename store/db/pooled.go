@@ -15,7 +15,8 @@ import (
 // CodePooler refuses an address that does not work through its connection pooler.
 const CodePooler = "store.pooler"
 
-// checkPooler refuses at once what would otherwise fail on some later query, depending on the session that it gets.
+// checkPooler refuses a PostgreSQL address behind a pooler that breaks prepared statements. Otherwise some later query would fail,
+// depending on the session that it gets.
 func (d database) checkPooler(ctx context.Context) error {
 	if d.kind != postgresKind {
 		return nil
@@ -42,7 +43,8 @@ const (
 	lockLimit = 5 * time.Minute
 )
 
-// SessionLock implements lock.SessionLocker. It waits outside of a transaction, which leaves a pooler's sessions to the lock's holder.
+// SessionLock takes the advisory lock of migrations, retrying for up to lockLimit. It waits outside of a transaction, which leaves
+// a pooler's sessions to the lock's holder. It implements lock.SessionLocker.
 func (l *migrationLock) SessionLock(ctx context.Context, _ *sql.Conn) error {
 	for again, limit := time.Tick(lockAgain), time.After(lockLimit); ; {
 		tx, err := l.db.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
@@ -70,5 +72,5 @@ func (l *migrationLock) SessionLock(ctx context.Context, _ *sql.Conn) error {
 	}
 }
 
-// SessionUnlock implements lock.SessionLocker.
+// SessionUnlock releases the lock by rolling its transaction back.
 func (l *migrationLock) SessionUnlock(context.Context, *sql.Conn) error { return l.held.Rollback() }

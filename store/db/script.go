@@ -64,7 +64,7 @@ func (d *DB) scriptOn(ctx context.Context, pool *gorm.DB, f func(*Script) error)
 // Postgres reports whether the transaction runs on PostgreSQL.
 func (c *Script) Postgres() bool { return c.conn != nil }
 
-// Add queues a statement whose result is not needed.
+// Add queues a statement whose result is not needed. On SQLite it runs it at once.
 func (c *Script) Add(text string, args ...any) error {
 	if c.conn == nil {
 		return c.TX.Exec(text, args...).Error
@@ -109,7 +109,7 @@ func (c *Script) withPgxConn(use func(*pgx.Conn) error) error {
 	})
 }
 
-// Run sends what was added, and returns the first error.
+// Run sends the queued statements to PostgreSQL in one batch, and returns the first error.
 func (c *Script) Run() error {
 	if c.queued.Len() == 0 {
 		return nil

@@ -21,7 +21,7 @@ var sqliteWords = strings.NewReplacer(
 // sqliteMigrations is a folder of migrations as SQLite reads them.
 type sqliteMigrations struct{ fs.FS }
 
-// Open implements fs.FS.
+// Open opens a file of the folder. The SQL of a migration is translated to SQLite.
 func (f sqliteMigrations) Open(name string) (fs.File, error) {
 	file, err := f.FS.Open(name)
 	if err != nil || !strings.HasSuffix(name, ".sql") {
@@ -39,5 +39,5 @@ type translatedFile struct {
 	text io.Reader
 }
 
-// Read implements fs.File.
+// Read reads the translated text instead of the file's own.
 func (t translatedFile) Read(b []byte) (int, error) { return t.text.Read(b) }

@@ -18,7 +18,7 @@ import (
 // Tuples are the rows behind VALUES: one question mark stands for all of them.
 type Tuples [][]any
 
-// Build implements clause.Expression.
+// Build writes the rows as comma-separated tuples of bound values. It implements clause.Expression.
 func (t Tuples) Build(b clause.Builder) {
 	for i, row := range t {
 		if i > 0 {

@@ -20,7 +20,7 @@ type tracing struct{ tracer trace.Tracer }
 // Name implements gorm.Plugin.
 func (tracing) Name() string { return "gongzhi:traces" }
 
-// Initialize implements gorm.Plugin.
+// Initialize registers the callbacks that start and end a span around every statement. It implements gorm.Plugin.
 func (t tracing) Initialize(db *gorm.DB) error {
 	c := db.Callback()
 	return errors.Join(
@@ -65,6 +65,7 @@ func (t tracing) end(db *gorm.DB) {
 // longestText bounds the text of a statement in a span: a batch repeats itself.
 const longestText = 400
 
+// describeStatement names a span after the statement's verb, and adds the shortened SQL as an attribute.
 func describeStatement(span trace.Span, text string) {
 	text = strings.Join(strings.Fields(text), " ")
 	verb, _, _ := strings.Cut(text, " ")

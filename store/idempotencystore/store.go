@@ -40,6 +40,7 @@ type keyRow struct {
 
 func (keyRow) TableName() string { return "onces" }
 
+// keyOwner returns the associated data that ties an encrypted digest or answer to its row.
 func keyOwner(user, key string) string { return "once " + user + " " + key }
 
 const (

@@ -81,6 +81,7 @@ func (a *audience) users() (users []string) {
 	return users
 }
 
+// readHolders fills a.posts with the holders of the posts that the messages address, and a.named with the users that they name.
 func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]namedPerson{}
 	posts, users := db.Tuples{}, []string{}
@@ -128,6 +129,7 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, []any{users, a.day, a.day})
 }
 
+// readDeputies fills a.deputy with those who act on a.day for the users that readHolders has found.
 func (a *audience) readDeputies(tx *gorm.DB) error {
 	a.deputy = map[string][]deputy{}
 	names := map[string]string{}

@@ -122,7 +122,8 @@ const deleteStandby = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND rea
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
-// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. It drops those that are outdated.
+// ClaimDeliveries leases up to limit due deliveries to one sender, until a moment of engine time, and returns them with their
+// recipients' addresses. It drops outdated ones, and deletes fallback SMS whose message has arrived another way.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]notify.Choice

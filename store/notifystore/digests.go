@@ -60,9 +60,9 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	return s.core.QueueMessages(ctx, m.Messages())
 }
 
-// readItems fills in the items of the digests and their cases. It leaves out a task that ends by silence and whose deadline has passed:
-// after a stop or a jump of the clock, its workflow is about to close it. One that has outlasted its red card is a duty, whatever its
-// stage declares: a workflow may ask a stage on other terms.
+// readItems fills in m.Items, what is due or late today, and m.Cases. It leaves out an overdue task that ends by silence: after a
+// stop or a jump of the clock, its workflow is about to close it. Such a task is listed if it is still open after its red card,
+// because a workflow may open a stage on other terms than it declares.
 func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err error) {
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
@@ -87,7 +87,8 @@ func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	return db.Convert(rows, deliveryRow.delivery)
 }
 
-// supersedeDigests marks the unread digests of those who get a newer one of the kind as obsolete, so that the bell counts one.
+// supersedeDigests marks a user's unread digests as obsolete when a newer one of the same kind is among the messages, so that only
+// one counts as unread.
 func supersedeDigests(c *db.Script, messages []notify.Message) error {
 	type run struct {
 		kind notify.Kind
@@ -110,8 +111,8 @@ func supersedeDigests(c *db.Script, messages []notify.Message) error {
 	return nil
 }
 
-// releaseEarlyReminders stops keeping the early reminders that daily digests have listed. One for which a digest had no room, or that has
-// missed a digest, stays for the next.
+// releaseEarlyReminders clears the digest flag of the early reminders that the daily digests among the messages have listed. A
+// reminder for which a digest had no room, or that has missed a digest, stays flagged for the next.
 func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Time) error {
 	var listed db.Tuples
 	for _, m := range messages {

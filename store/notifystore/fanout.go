@@ -93,6 +93,7 @@ func (s *Store) lockOutbox(tx *gorm.DB) (int64, error) {
 	return last, nil
 }
 
+// pendingMessages returns the oldest fanBatch messages of the outbox that have not been fanned out.
 func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
 	return db.Gather(tx, "the outbox", db.ScanBody[notify.Message],
 		"SELECT body FROM outbox WHERE fanned = 9223372036854775807 ORDER BY at, source LIMIT ?", fanBatch)
@@ -116,7 +117,8 @@ type fanOut struct {
 	nobody  int
 }
 
-// prepare reads everything that the messages need, in a few statements whatever their number.
+// prepare loads into f the recipients, preferences, routes, ended tasks, salts and templates that the messages need, in a few
+// statements whatever their number.
 func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if f.people, err = readAudience(tx, messages, f.day); err != nil {
@@ -181,6 +183,7 @@ func (f *fanOut) addForExternal(m notify.Message) error {
 	return f.add(notify.ExternalDelivery(m, f.tick))
 }
 
+// add gives a delivery its id and number, and collects it for write. It skips a duplicate.
 func (f *fanOut) add(d notify.Delivery) error {
 	d.ID = f.salts.deriveID(d)
 	if f.made[d.ID] {
@@ -198,6 +201,7 @@ func (f *fanOut) settle(m notify.Message, people int) {
 	f.settled = append(f.settled, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }
 
+// write inserts the collected deliveries, and marks their messages in the outbox as fanned out.
 func (f *fanOut) write(c *db.Script) error {
 	if err := db.Insert(c, insertDeliveries, f.rows, deliveryRow.values); err != nil {
 		return fmt.Errorf("write the deliveries: %w", err)

@@ -22,7 +22,8 @@ type hiddenCase struct {
 	staff                []record.User // all who have worked there since the filing
 }
 
-// hides reports whether a message would reach one of the staff of such a community through a post elsewhere or as a deputy.
+// hides reports whether a message must be withheld from a user: its case is hidden from a community where the user has worked, and
+// it is addressed neither to that user by name nor to that community.
 func (k hiddenCases) hides(m notify.Message, user string) bool {
 	c := k[m.Case]
 	assigned := m.To.User == user || m.To.Unit == c.community || m.To.Unit == c.successor

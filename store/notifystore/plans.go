@@ -21,7 +21,7 @@ type planRow struct {
 
 func (planRow) TableName() string { return "notify_plans" }
 
-// NotifyPlans returns the channels that areas have set.
+// NotifyPlans returns, by area, the channels that the area has chosen for each kind of message.
 func (r *Reader) NotifyPlans(ctx context.Context) (notify.Plans, error) {
 	return readPlans(r.db.Read(ctx))
 }
@@ -40,7 +40,8 @@ func readPlans(tx *gorm.DB) (_ notify.Plans, err error) {
 	return plans, nil
 }
 
-// SaveNotifyPlan sets some routes of an area. A default route is not stored, so that later releases can update it.
+// SaveNotifyPlan sets an area's channels for some kinds of message, and audits the change. A default route is not stored, so that
+// later releases can update it.
 func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.Plan) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := peoplestore.LockAdmins(tx); err != nil { // two changes wait for each other

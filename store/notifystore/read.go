@@ -33,7 +33,8 @@ const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
 		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
 
-// Messages lists a user's in-app messages, newest first. One that asks for nothing any more counts as read.
+// Messages lists a user's in-app messages, newest first; with only set, just the unread ones. A message that no longer asks for
+// anything counts as read.
 func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
 	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
 	if only {

@@ -58,6 +58,7 @@ func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error
 	return c, err
 }
 
+// reencryptChoice returns a user's stored preferences with their secrets under the current key, and which key they were under.
 func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	doc, err := db.Decode[choiceDoc](body)
 	if err != nil {

@@ -235,7 +235,7 @@ func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, f
 	return item, false, nil
 }
 
-// SettleItem stores the result for a case of a batch. The first result is final.
+// SettleItem stores the state and result of a case of a batch, unless it has a final result already.
 func (s *Store) SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error {
 	result := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
 		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)})

@@ -96,6 +96,7 @@ func (r entryRow) entry() (ops.Entry, error) {
 // kindSpan exceeds any time in microseconds, so that sortKey orders by kind first and then by age.
 const kindSpan = 10_000_000_000_000_000
 
+// sortKey returns an incident's position in lists: by kind first, and then by age.
 func sortKey(i ops.Incident) int64 {
 	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
 }
@@ -157,7 +158,9 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	return db.One[runRow](db.ForUpdate(tx).Where("kind = ?", string(kind)), "the detector's run", gorm.ErrRecordNotFound)
 }
 
-// Fold implements ops.IncidentStore. A run that began before the last stored one is stale, and dropped.
+// Fold stores one run of a detector. Under the kind's lock it calls f with the incidents that are live, quiet or ended after
+// endedAfter, and saves the changes that f returns. A run that began before the last stored one is stale, and dropped. It
+// implements ops.IncidentStore.
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {
@@ -316,6 +319,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 	return s.Incident(ctx, area, id)
 }
 
+// lastOK returns the time of a detector's last successful run in microseconds, or 0 if there was none.
 func lastOK(r runRow) int64 {
 	if r.LastOK == db.Never {
 		return 0

@@ -229,6 +229,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 	return c, err
 }
 
+// unitCounts turns counts by unit code into a sorted list with the units' names.
 func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.UnitCount, error) {
 	units, err := store.UnitsByCode(r.db.Read(ctx), slices.Collect(maps.Keys(counts)))
 	if err != nil {

@@ -52,7 +52,8 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores a repair or change that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
+// Propose stores and audits a repair or change that needs a second person's approval. Unless it is about an incident, it notifies
+// the officers who can approve it. It is idempotent by id, and locks the claims of the context.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(storedProposal{p, p.Post})
@@ -225,6 +226,7 @@ func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	})
 }
 
+// withdraw declines a pending proposal in the name of the user who withdraws it, and audits that. It refuses a decided one.
 func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	p, err := row.proposal()
 	if err != nil {

@@ -22,7 +22,7 @@ func MovePending(o *store.Reorganiser) error {
 	return nil
 }
 
-// WithdrawRules withdraws the change to the street's rules that waits for a second person: it would apply to nothing.
+// WithdrawRules withdraws the pending proposals to change the rules of a street that joins a district: they would apply to nothing.
 func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	var rows []proposalRow
 	if err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).Find(&rows).Error; err != nil {

@@ -45,7 +45,8 @@ func readAssignedLogin(tx *gorm.DB, user string) (login string, signedIn bool, _
 	return login, signedIn, nil
 }
 
-// AssignLogin replaces an account's bindings by a login at the identity provider; empty: by none. It counts as a reset by one person.
+// AssignLogin binds an account to a login at the identity provider, in place of its earlier bindings; an empty login only removes
+// those. It counts as a reset without a second person: the holder is notified, and the caller's control is recorded.
 func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := recordUnapprovedReset(tx, user, record.ControlIdentity); err != nil {
@@ -58,6 +59,8 @@ func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 	})
 }
 
+// assignLogin replaces an account's bindings by a login, or by none, and audits it. It refuses a disabled account and a login that
+// is bound to another.
 func assignLogin(tx *gorm.DB, user, login string) error {
 	holder, err := lockUser(tx, user)
 	if err != nil {

@@ -47,6 +47,7 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	return store.AuditInUnit(tx, now.Home, d)
 }
 
+// auditFactor writes the audit entry for a change to a user's second factor.
 func auditFactor(tx *gorm.DB, what, user string) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil

@@ -26,6 +26,7 @@ type contactRow struct {
 
 func (contactRow) TableName() string { return "contacts" }
 
+// contactOwner returns the associated data that ties encrypted addresses to their user.
 func contactOwner(user string) string { return "contact " + user }
 
 // decryptContact decrypts a row. Addresses that cannot be decrypted are empty, which the setup page then shows.
@@ -148,7 +149,8 @@ func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool
 	return db.ErrorOf(result, "note whether a workplace account is known")
 }
 
-// UseWorkplace records a sign-in through the workplace app. The first one with a binding starts the period of its control again.
+// RecordWorkplaceSignIn marks a user's workplace account as used. Its first use restarts the period in which the administrator who
+// bound it counts as controlling the account.
 func (s *Store) UseWorkplace(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		first := tx.Model(&contactRow{}).Where("user_id = ? AND NOT used", user).Update("used", true)

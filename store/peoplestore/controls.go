@@ -18,6 +18,7 @@ import (
 	"gongzhi/store/db"
 )
 
+// controlRow records a control: one user alone has created or reset another's account, and so could sign in as its holder.
 type controlRow struct {
 	ID       string `gorm:"primaryKey"`
 	UserID   string
@@ -101,8 +102,8 @@ func recordUnapprovedReset(tx *gorm.DB, user string, kind record.ControlKind) er
 	return recordControl(tx, user, kind)
 }
 
-// AppointFirstOfficer is SavePost for one of the first officers of an area. Nobody can verify their accounts yet, so they are trusted there.
-// Users who were trusted there and are no longer officers lose the trust.
+// AppointFirstOfficer saves the post of one of an area's first administrators, operators or auditors. No other officer can verify
+// their accounts yet, so it marks the account as trusted in the area. Users who are no longer officers lose that mark.
 func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
@@ -153,8 +154,8 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
 }
 
-// ClearControls records that the caller has verified accounts with their holders (核实本人), all or none. That covers the time since
-// each holder last replaced a given password. It refuses if an account has been reset since the controls were read.
+// ClearControls ends the controls over some accounts, all or none, because the caller has verified them with their holders (核实本人).
+// They end as of the time when each holder last replaced a password set by another user. It refuses if a holder has not done so.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
 	ids, since := map[string][]string{}, map[string]int64{}
@@ -196,7 +197,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 	})
 }
 
-// MarkControls adds marks to a case. It is idempotent.
+// MarkControls records on a case which of its steps were taken by an account under another user's control. It is idempotent.
 func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
 	rows := make([]controlMarkRow, len(marks))
 	for i, m := range marks {

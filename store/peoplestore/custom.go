@@ -57,7 +57,7 @@ func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
 	return row.customPost()
 }
 
-// checkCustomDuty refuses a row that does not match its custom post, which somebody may have changed since the caller read it.
+// checkCustomDuty refuses an appointment whose title or duty no longer matches its custom post, which another user may have changed.
 func checkCustomDuty(tx *gorm.DB, p record.Post) error {
 	if p.Custom == "" {
 		return nil
@@ -82,6 +82,7 @@ func addCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	return auditCustomPost(tx, "新设岗位", record.CustomPost{}, c)
 }
 
+// putCustomPost inserts or replaces a custom post. It refuses a title that another post of the same owner has.
 func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	var twins int64
 	if err := tx.Model(&customPostRow{}).Where("owner = ? AND title = ? AND id <> ?", c.Owner, c.Title, c.ID).Count(&twins).Error; err != nil {
@@ -163,8 +164,8 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 	})
 }
 
-// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with expandToPeople, tasks that were given
-// to them personally in the unit of the post.
+// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with byName, tasks that were
+// assigned to them personally in the unit of the post.
 func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, byName bool, today string) error {
 	var tasks []struct{ CaseNumber, Name string }
 	err := heldOn(tx.Table("posts"), today).Distinct("tasks.id", "tasks.case_number", "units.name").

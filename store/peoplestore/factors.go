@@ -135,7 +135,8 @@ func (s *Store) UseRecoveryCode(ctx context.Context, user, code string) (bool, e
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the recovery code")
 }
 
-// DropFactor removes a user's second factor; CodeFactor if there is none.
+// DropFactor removes a user's second factor and recovery codes; CodeFactor if there is none. If the caller is another user, it
+// records that user's control over the account and notifies the holder.
 func (s *Store) DropFactor(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := recordUnapprovedReset(tx, user, record.ControlFactor); err != nil {

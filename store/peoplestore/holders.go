@@ -44,7 +44,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	return r.expandToPeople(ctx, q, holders)
 }
 
-// oncePerSuccessor leaves out a merged unit whose successor is asked already, for itself or for another unit that was merged into it.
+// dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through another merged unit.
 func oncePerSuccessor(units []store.UnitRow) []store.UnitRow {
 	asked := map[string]bool{}
 	for _, u := range units {
@@ -60,6 +60,7 @@ func oncePerSuccessor(units []store.UnitRow) []store.UnitRow {
 	})
 }
 
+// seatUnits returns the units in which the holders of a seat are looked for.
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
@@ -92,6 +93,7 @@ func (r *Reader) requireUnits(ctx context.Context, codes []string) ([]store.Unit
 	return rows, nil
 }
 
+// streetsAbove returns the streets of some communities, each once. A street among the given codes stands for itself.
 func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]store.UnitRow, error) {
 	below, err := r.requireUnits(ctx, communities)
 	if err != nil || len(below) == 0 {

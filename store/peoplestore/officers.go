@@ -106,6 +106,8 @@ func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal
 	return db.Encode(w)
 }
 
+// applyProposedChange carries out a confirmed proposal: new rules, an appointment or its end, disabling or enabling an account, or
+// a reset of its credentials, of which the holder is notified.
 func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposal) error {
 	switch {
 	case w.Rules != nil:
@@ -144,7 +146,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 	return s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
 }
 
-// endOpenPost is endPost unless the post has ended by that day already.
+// endOpenPost makes day the last day of a post, unless the post has ended by then already.
 func endOpenPost(tx *gorm.DB, id, day string) error {
 	var ended int64
 	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {

@@ -19,6 +19,8 @@ func (s *Store) SavePost(ctx context.Context, p record.Post) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return savePost(tx, p) })
 }
 
+// savePost validates, stores and audits a post, and makes its unit the user's home unit. It refuses a new post that breaks the
+// separation of duties.
 func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
@@ -86,6 +88,7 @@ func (s *Store) EndPost(ctx context.Context, id, day string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
 }
 
+// endPost makes day the last day of a post, and audits it. It refuses to end the post of an area's last administrator.
 func endPost(tx *gorm.DB, id, day string) error {
 	last, err := calendar.ParseDate(day)
 	if err != nil {

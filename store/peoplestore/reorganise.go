@@ -21,7 +21,7 @@ func unendedPosts(o *store.Reorganiser, units any) ([]postRow, error) {
 
 func (p postRow) title() string { return p.UserName + "（" + p.RoleName + "）" }
 
-// covers reports whether a post gives the holder of another the same role for all of its remaining term.
+// covers reports whether the post p gives the holder of q the same role for all of q's remaining term.
 func (p postRow) covers(q postRow, today string) bool {
 	return p.UserID != nil && q.UserID != nil && *p.UserID == *q.UserID && p.Role == q.Role && p.Custom == q.Custom &&
 		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || q.ToDay != "" && q.ToDay <= p.ToDay)
@@ -87,8 +87,9 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// JoinPosts settles the district's duties that the street held. Its administrator, operator and auditor would govern the whole
-// district, so their posts end where the district has its own. The other posts stay for the running cases: see narrowForJoinedStreets.
+// JoinPosts handles the district-level posts of a street that joins a district. Its administrator, operator and auditor would
+// govern the whole district, so their posts end where the district has its own; otherwise they become trusted in the district.
+// The other posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
 	posts, err := unendedPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {

@@ -40,7 +40,7 @@ func (x Sessions) FindCtx(ctx context.Context, token string) ([]byte, bool, erro
 	return data, true, nil
 }
 
-// CommitCtx is Save for a session without a user.
+// CommitCtx creates or updates a session that has no signed-in user.
 func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
 	return x.Save(ctx, "", token, data, expiry)
 }

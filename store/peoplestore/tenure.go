@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Confers is access.Confers in SQL: the condition that a row of posts has the rights of a holder, whose unit, role and user are given as
-// SQL expressions. Inherited posts cover merged units.
+// Confers returns the SQL condition that a row of posts may act for a holder, whose unit, role and user are given as SQL
+// expressions. It mirrors access.Confers. Inherited posts cover merged units.
 func Confers(unit, role, user string) string {
 	return "(posts.unit = " + unit + " AND (" + user + " = '' OR posts.user_id = " + user + ") AND (posts.role = " + role +
 		" OR " + user + " <> '' AND " + role + " = '' AND posts.role NOT IN ('unit.reader', 'district.reader')))"

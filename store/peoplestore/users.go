@@ -65,6 +65,7 @@ func (s *Store) CreateUser(ctx context.Context, u record.User, passwordHash stri
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.createUser(tx, u, passwordHash) })
 }
 
+// createUser validates, inserts and audits an account, and records that its creator controls it. It refuses a login that is taken.
 func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) error {
 	if u.ID == "" || u.Name == "" {
 		return db.Invalid(store.CodeUser, "账号和姓名不能为空")
@@ -102,8 +103,9 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
 }
 
-// ChangeUser updates only the fields that the change sets, so concurrent changes do not overwrite each other. A disabled account keeps its
-// posts but does not staff them.
+// ChangeUser updates only the fields of an account that the change sets, so concurrent changes do not overwrite each other. Setting
+// another user's password is recorded as a control, and the holder is notified. A disabled account keeps its posts but does not
+// staff them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if c.PasswordHash != nil {
@@ -118,6 +120,8 @@ func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) 
 	})
 }
 
+// changeUser applies and audits a change to an account, and adds a replaced password to the former ones. Disabling the account
+// unbinds its identities, and is refused for an area's last administrator.
 func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	values := map[string]any{}
 	if c.Name != nil {

@@ -24,7 +24,8 @@ type Column struct {
 	Renew func(row []string, value string) (string, seal.Age)
 }
 
-// Column declares a column that Roll.Seal fills. The first column of the key has the roll's case.
+// Column describes, for key retirement, a table whose column body holds results of Roll.Seal. The first column of the key is the
+// roll's case; whose returns a row's identity within the roll.
 func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
 	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
 		return s.NamedRoll(row[0]).Renew(whose(row), value)

@@ -53,6 +53,7 @@ func (s *Safe) CaseKey(tx *gorm.DB, number, scope string) (seal.Key, error) {
 	return secret.For("gongzhi case 1 " + uid + " " + scope), nil
 }
 
+// findSecret returns the secret under which a case was filed and the case's random id; for an unknown case, the first secret and "".
 func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid string, _ error) {
 	if len(s.ring.Keys) == 0 {
 		return seal.Key{}, "", errLocked
@@ -98,5 +99,5 @@ func (s *Safe) NamedRoll(name string) Roll {
 	return Roll{name, ring, ring.Cipher()}
 }
 
-// Lock is seal.Ring.Lock of an unlocked safe.
+// Lock returns the cipher for a purpose. The safe must be unlocked.
 func (s *Safe) Lock(purpose string) seal.Lock { return s.ring.Lock(purpose) }

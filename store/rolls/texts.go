@@ -27,6 +27,7 @@ type textsRow struct {
 
 func (textsRow) TableName() string { return "roll_texts" }
 
+// owner returns the associated data that ties the encrypted body to its row.
 func (r textsRow) whose() string { return fmt.Sprint("texts ", r.Part) }
 
 // personSeparator separates two people in a textsRow. No stored text contains it.

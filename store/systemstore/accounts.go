@@ -135,6 +135,7 @@ func (s *Store) ChangeServiceAccount(ctx context.Context, a record.ServiceAccoun
 	})
 }
 
+// newServiceRow validates a service account, and returns the row of its next revision with the caller as grantor.
 func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	row := serviceRow{Code: a.Code, Name: a.Name, Unit: a.Unit, Responsible: a.Responsible, Scopes: joinWords(a.Scopes), Kinds: joinWords(a.Kinds),
@@ -189,7 +190,8 @@ func (r *Reader) serviceByUser(ctx context.Context, user string) (*record.Servic
 	return &found[0], nil
 }
 
-// ServiceHolders is Holders for the seat of a service account: the account, if it belongs to the case's district or to the city above it.
+// ServiceHolders returns the service account that a seat names as its only holder, if the account belongs to the case's district
+// or to the city above it.
 func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	a, err := r.serviceByUser(ctx, q.Seat.User)
 	if a == nil {
@@ -202,7 +204,8 @@ func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]pr
 	return []procedure.Holder{{Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title(), User: a.User(), UserName: a.Name}}, nil
 }
 
-// ServiceIncumbents is Incumbents for a holder that names a service account. It has no units: recusal is for people.
+// ServiceIncumbents returns the service account with a user id as a person, if it may answer tasks. The person has no units:
+// recusal is for people.
 func (r *Reader) ServiceIncumbents(ctx context.Context, user string) ([]procedure.Person, error) {
 	a, err := r.serviceByUser(ctx, user)
 	if a == nil || !a.CanAnswer() {

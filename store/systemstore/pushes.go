@@ -73,6 +73,7 @@ func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push
 	})
 }
 
+// endPause ends the delay that a subscription's receiver has asked for.
 func endPause(tx *gorm.DB, subscription string) error {
 	result := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0)
 	return db.ErrorOf(result, "end the pause of the subscription")
@@ -97,7 +98,8 @@ func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until t
 	return &p, err
 }
 
-// SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since.
+// SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since. It also ends or delays the
+// subscription if the receiver has asked for that.
 func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutcome) error {
 	log := append(p.Attempts[max(0, len(p.Attempts)-maxLoggedAttempts+1):], o.Attempt)
 	attempts, err := db.Encode(log)

@@ -35,6 +35,7 @@ type subscriptionTarget struct {
 	FormerUntil time.Time `json:"former_until,omitzero"`
 }
 
+// subscriptionOwner returns the associated data that ties an encrypted target to its subscription.
 func subscriptionOwner(id string) string { return "subscription " + id }
 
 // maxSubscriptions is how many subscriptions an account may have.

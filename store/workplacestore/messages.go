@@ -47,13 +47,13 @@ func momentOrZero(us int64) time.Time {
 
 func workplaceError(what string, err error) error { return db.Wrap(err, what+" of the workplace app") }
 
-// CountWorkplaceCall implements workplace.Store.
+// CountWorkplaceCall adds one to the month's count of calls to the workplace app.
 func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
 	return workplaceError("count a call", s.db.Write(ctx).Exec(`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
 		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month).Error)
 }
 
-// NoteWorkplaceFault implements workplace.Store.
+// NoteWorkplaceFault stores why a part of the workplace app is failing, and until when. An empty reason clears the entry.
 func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error {
 	if f.Reason == "" {
 		return db.ErrorOf(s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}), "clear a fault of the workplace app")
@@ -61,7 +61,7 @@ func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error
 	return db.ErrorOf(db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{string(f.Part), f.Reason, db.Micros(f.Until)}), "note a fault of the workplace app")
 }
 
-// WorkplaceStatus implements workplace.Store.
+// WorkplaceStatus returns the app's current failures, the month's count of calls, and how many to-dos are stuck and why.
 func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Time) (s workplace.Status, err error) {
 	var faults []workplaceFaultRow
 	if err := r.db.Read(ctx).Where("until > ?", db.Micros(now)).Order("part").Find(&faults).Error; err != nil {
@@ -75,7 +75,8 @@ func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Tim
 	return s, workplaceError("read the status", err)
 }
 
-// WorkplaceSends implements workplace.Store.
+// WorkplaceSends returns the times of the stored messages to a user, newest first, and the number that the next attempt of a
+// delivery gets.
 func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error) {
 	var rows []workplaceSendRow
 	err = r.db.Read(ctx).Select("delivery", "n", "at").Where("user_id = ?", user).Order("at DESC").Find(&rows).Error
@@ -88,13 +89,14 @@ func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (tim
 	return times, answered, workplaceError("read the messages", err)
 }
 
-// NoteWorkplaceSend implements workplace.Store.
+// NoteWorkplaceSend stores a message that was sent to the workplace app, with the time to ask for its receipt. It is idempotent.
 func (s *Store) NoteWorkplaceSend(ctx context.Context, m workplace.Sent) error {
 	row := workplaceSendRow{m.Delivery, m.N, m.User, db.Micros(m.At), m.Receipt, m.Asked, microsOrNever(m.Next)}
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "delivery", "n").Create(&row), "note a message of the workplace app")
 }
 
-// ClaimReceipts implements workplace.Store. It waits for the sender to settle a delivery, which would overwrite the outcome.
+// ClaimReceipts leases, until a moment, up to limit sent messages whose receipt is due to be checked. It skips a delivery that its
+// sender has not settled yet, because settling would overwrite the outcome.
 func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit int) (list []workplace.Sent, err error) {
 	var rows []workplaceSendRow
 	err = s.db.Read(ctx).Where("next_at <= ?", db.Micros(now)).
@@ -119,7 +121,8 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	return list, workplaceError("claim the receipts", err)
 }
 
-// SettleReceipt implements workplace.Store.
+// SettleReceipt stores the count of checks of a receipt and the time of the next. With a reason it also notes that on the delivery
+// and, if failed is set, marks the delivery as failed.
 func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
 	return workplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error
@@ -134,7 +137,7 @@ func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool
 	}))
 }
 
-// ForgetWorkplaceSends implements workplace.Store. It writes only if there is something to delete.
+// ForgetWorkplaceSends deletes the records of messages sent before a moment. It writes only if there is something to delete.
 func (s *Store) ForgetWorkplaceSends(ctx context.Context, before time.Time) error {
 	var old []int64
 	err := s.db.Read(ctx).Model(&workplaceSendRow{}).Where("at < ?", db.Micros(before)).Limit(1).Pluck("at", &old).Error

@@ -30,7 +30,7 @@ type workplaceTodoRow struct {
 
 func (workplaceTodoRow) TableName() string { return "workplace_todos" }
 
-// WantTodo implements workplace.Store.
+// WantTodo queues a to-do for creation in the workplace app, unless one with the same source exists.
 func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	row := workplaceTodoRow{Source: t.Source, Task: t.Task, UserID: t.User, Account: t.Account, Deadline: db.Never}
 	return db.ErrorOf(s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row), "ask for a to-do of the workplace app")
@@ -53,7 +53,8 @@ func dueTodosQuery() string {
 	ORDER BY wanted, next_at, source LIMIT ?`
 }
 
-// ClaimTodos implements workplace.Store. Those to be closed come first.
+// ClaimTodos leases, until a moment, up to limit to-dos that must be created, redated or closed in the workplace app. Those to be
+// closed come first.
 func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) (list []workplace.Todo, err error) {
 	var due []workplace.Todo
 	err = db.Each(s.db.Read(ctx), func(rows *sql.Rows) error {
@@ -90,7 +91,7 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 	return list, workplaceError("claim the to-dos", err)
 }
 
-// SaveTodo implements workplace.Store.
+// SaveTodo updates a stored to-do with its state in the workplace app, its failures and the time of its next attempt.
 func (s *Store) SaveTodo(ctx context.Context, t workplace.Todo) error {
 	return workplaceError("save a to-do", s.db.Write(ctx).Model(&workplaceTodoRow{}).Where("source = ?", t.Source).Updates(map[string]any{
 		"owner": t.Owner, "created": t.Created, "remote": t.Remote, "deadline": microsOrNever(t.Deadline), "failures": t.Failures, "reason": t.Reason,
@@ -98,7 +99,7 @@ func (s *Store) SaveTodo(ctx context.Context, t workplace.Todo) error {
 	}).Error)
 }
 
-// DeleteTodo implements workplace.Store.
+// DeleteTodo deletes the stored to-do of a source. It does not call the workplace app.
 func (s *Store) DeleteTodo(ctx context.Context, source string) error {
 	return db.ErrorOf(s.db.Write(ctx).Where("source = ?", source).Delete(&workplaceTodoRow{}), "delete a to-do of the workplace app")
 }

@@ -99,7 +99,8 @@ func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 	})
 }
 
-// Write writes a backup that only its owner can read, and reads it back. The file gets its name only after that.
+// Write creates the backup file to, with the members that fill adds, readable only by its owner. It refuses to overwrite a
+// file. The file gets its name only after it has been read back and verified.
 func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error) (*Manifest, error) {
 	if err := requireAbsent(to); err != nil {
 		return nil, err
@@ -137,6 +138,8 @@ func requireAbsent(name string) error {
 	return nil
 }
 
+// writeArchive writes a zip file of the members that fill adds, followed by the manifest. With a passphrase it encrypts the
+// file; cost is the scrypt work factor.
 func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer) error) error {
 	buffered := bufio.NewWriterSize(file, 1<<20)
 	to, finish := io.Writer(buffered), func() error { return nil }
@@ -171,6 +174,7 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 	return nil
 }
 
+// measureMember calls write and returns the size and SHA-256 of the bytes that it wrote.
 func measure(write func(io.Writer) error) (Member, error) {
 	sum, size := sha256.New(), counter(0)
 	err := write(io.MultiWriter(sum, &size))

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 )
 
-// The errors of Find for a workflow that could not continue after a restore.
+// The errors of ReadHistory for a workflow that could not continue after a restore.
 var (
 	ErrNotRunning = errors.New("the workflow is not running")
 	ErrDamaged    = errors.New("the workflow's history cannot be read to its end")
@@ -33,7 +33,8 @@ type run struct {
 	id    []byte
 }
 
-// Startable checks the rows that Temporal's server needs to start. The server itself reports damage to them as a timeout or a panic.
+// CheckStartable returns an error if a row that Temporal's server needs to start is damaged. The server itself reports such
+// damage as a timeout or a panic.
 func Startable(ctx context.Context, t Tables) error {
 	var broken error
 	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
@@ -45,7 +46,7 @@ func Startable(ctx context.Context, t Tables) error {
 	return errors.Join(err, broken)
 }
 
-// ReadEngine reads which workflows of a namespace are running.
+// ReadEngine checks the tables with CheckStartable, and returns an Engine that knows the running workflows of a namespace.
 func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error) {
 	e := &Engine{tables: t, running: map[string]run{}}
 	if err := Startable(ctx, t); err != nil {

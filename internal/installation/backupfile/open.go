@@ -46,6 +46,7 @@ func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 	return a, nil
 }
 
+// readArchive decrypts a backup if necessary, reads its manifest and verifies every member. It refuses a newer format.
 func readArchive(ctx context.Context, file io.ReaderAt, size int64, passphrase string) (*Archive, error) {
 	file, size, err := decrypt(file, size, passphrase)
 	if err != nil {
@@ -90,6 +91,7 @@ func decodeManifest(r io.Reader, m *Manifest) error {
 	return json.Unmarshal(text, m)
 }
 
+// decrypt returns a reader of a file's plain content, and its size. A file that is not encrypted is returned as it is.
 func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int64, error) {
 	start := make([]byte, len(ageHeader))
 	if n, _ := file.ReadAt(start, 0); string(start[:n]) != ageHeader {
@@ -112,6 +114,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	return plain, size, nil
 }
 
+// verify reads every member, and returns an error if one is damaged, duplicated, missing or different from the manifest.
 func (a *Archive) verify(ctx context.Context) error {
 	seen := map[string]bool{}
 	err := a.Each(ctx, func(name string, content io.Reader) error {

@@ -33,7 +33,8 @@ type Schedule struct {
 	tried time.Time
 }
 
-// Tick takes a backup if one is due, and returns its name. Older ones are removed only after a good one.
+// Tick takes a backup if one is due, and returns its name, or "" if none was due. After a good backup it deletes all but the
+// newest s.Keep; after a failed one it deletes only earlier failed ones.
 func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ error) {
 	if !s.isDue(now) {
 		return "", nil
@@ -58,6 +59,7 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	return stem + extension, errors.Join(s.prune(false, s.Keep, now), s.prune(true, 0, now))
 }
 
+// isDue reports whether there is no good backup since the last planned time, and no attempt at it within retryAfter.
 func (s *Schedule) isDue(now time.Time) bool {
 	year, month, day := now.Add(-s.At).In(calendar.Zone).Date()
 	planned := time.Date(year, month, day, 0, 0, 0, 0, calendar.Zone).Add(s.At)
@@ -85,6 +87,7 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) 
 	return all
 }
 
+// prune deletes all but the newest keep of the good backups, or of the unchecked ones.
 func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
 	var errs []error
 	all := s.listBackups(unchecked, now)

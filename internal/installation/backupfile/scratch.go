@@ -43,6 +43,7 @@ func NewScratch(parent string) (*Scratch, error) {
 	return &Scratch{Dir: dir, lock: lock}, nil
 }
 
+// removeAbandoned deletes a scratch folder unless a process has locked it or has only just created it.
 func removeAbandoned(dir string) {
 	f, err := os.Open(dir)
 	if err != nil {
@@ -64,7 +65,7 @@ func (s *Scratch) Remove() {
 	_ = s.lock.Close()
 }
 
-// Space returns the bytes that an ordinary account may still write to the file system of a path, and its size.
+// DiskSpace returns the free bytes, for an ordinary account, and the total size of the file system that holds a path.
 func Space(path string) (free, size int64, _ error) {
 	var s syscall.Statfs_t
 	if err := syscall.Statfs(path, &s); err != nil {

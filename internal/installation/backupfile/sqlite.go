@@ -80,7 +80,8 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 	return nil
 }
 
-// copyPages uses SQLite's online backup, which reads within the open transaction. VACUUM INTO would begin one of its own.
+// copyPages copies the database of a driver connection to the file to. It uses SQLite's online backup, which reads within the
+// open transaction. VACUUM INTO would begin one of its own.
 func copyPages(ctx context.Context, conn any, to string) error {
 	source, ok := conn.(interface {
 		NewBackup(string) (*sqlite.Backup, error)
@@ -113,7 +114,7 @@ type damageError string
 
 func (d damageError) Error() string { return string(d) }
 
-// IsDamage reports whether an error of Intact is about the file's content, and not about access to it.
+// IsDamage reports whether an error of CheckIntact is about the file's content, and not about access to it.
 func IsDamage(err error) bool {
 	if refused, ok := errors.AsType[*sqlite.Error](err); ok {
 		return refused.Code()&0xff == sqlite3.SQLITE_CORRUPT || refused.Code() == sqlite3.SQLITE_NOTADB
@@ -121,16 +122,17 @@ func IsDamage(err error) bool {
 	return errors.As(err, new(damageError))
 }
 
-// IntactFile is Intact for a file that nobody is writing to. It changes neither the file nor its log.
+// CheckFileIntact runs SQLite's integrity check on a file that no process is writing to. It changes neither the file nor its log.
 func IntactFile(ctx context.Context, file string) error {
 	return checkFile(file, func(db *sql.DB) error { return Intact(ctx, db) })
 }
 
-// StartableFile is Startable for a file that no process is writing to.
+// CheckFileStartable runs CheckStartable on the engine's SQLite file, which no process may be writing to.
 func StartableFile(ctx context.Context, file string) error {
 	return checkFile(file, func(db *sql.DB) error { return Startable(ctx, db) })
 }
 
+// checkFile opens an SQLite file read-only and calls check with it.
 func checkFile(file string, check func(*sql.DB) error) error {
 	if _, err := os.Stat(file); err != nil {
 		return err

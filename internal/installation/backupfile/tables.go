@@ -12,14 +12,14 @@ type Tables interface {
 	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
 }
 
-// Count reads the counts of a record.
+// Count returns the numbers of cases, events, accounts and attachments in the program's database.
 func Count(ctx context.Context, record Tables) (c Counts, _ error) {
 	err := record.QueryRowContext(ctx, `SELECT (SELECT count(*) FROM cases), (SELECT count(*) FROM cases WHERE open), (SELECT count(*) FROM events),
 		(SELECT count(*) FROM users), (SELECT count(*) FROM attachments)`).Scan(&c.Cases, &c.OpenCases, &c.Events, &c.Accounts, &c.Attachments)
 	return c, err
 }
 
-// Describe fills in what a manifest says of the record.
+// FillFromDatabase sets the manifest's schema version, row counts and key fingerprints from the program's database.
 func (m *Manifest) Describe(ctx context.Context, record Tables) (err error) {
 	if err := record.QueryRowContext(ctx, "SELECT max(version_id) FROM gongzhi_schema WHERE is_applied").Scan(&m.Schema); err != nil {
 		return err
@@ -45,14 +45,14 @@ func CasesWithoutInputs(ctx context.Context, record Tables) (numbers []string, _
 	return numbers, err
 }
 
-// CasesWithManyInputs returns the open cases that have so many recorded inputs that they are near the limit of a rebuild.
+// CasesWithManyInputs returns the open cases that have more than limit recorded inputs. Rebuilding them may fail.
 func CasesWithManyInputs(ctx context.Context, record Tables, limit int) (numbers []string, _ error) {
 	const query = "SELECT number, '' FROM cases WHERE open AND (SELECT count(*) FROM case_inputs WHERE case_number = number) > $1 ORDER BY number"
 	err := eachPair(ctx, record, query, func(number, _ string) { numbers = append(numbers, number) }, limit)
 	return numbers, err
 }
 
-// LastEvent returns the number of the last event of a case.
+// LastEvent returns the sequence number of the last event of a case, or 0 if it has none.
 func LastEvent(ctx context.Context, record Tables, number string) (seq int64, _ error) {
 	err := record.QueryRowContext(ctx, "SELECT coalesce(max(seq), 0) FROM events WHERE case_number = $1", number).Scan(&seq)
 	return seq, err
@@ -63,6 +63,7 @@ func EachAttachment(ctx context.Context, record Tables, f func(number, sha256 st
 	return eachPair(ctx, record, "SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)
 }
 
+// eachPair runs a query that selects two text columns, and calls f with each row.
 func eachPair(ctx context.Context, t Tables, query string, f func(a, b string), args ...any) error {
 	rows, err := t.QueryContext(ctx, query, args...)
 	if err != nil {

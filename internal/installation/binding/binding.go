@@ -86,7 +86,7 @@ func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation
 	return Unused, nil
 }
 
-// Check refuses an engine that is not the database's. It returns the engine's identity, and changes nothing.
+// Check returns the engine's identity, and ErrWrongEngine if the engine does not belong to the database. It changes nothing.
 func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Inspector) (id string, err error) {
 	if id, err = m.Identity(ctx); err != nil {
 		return "", err
@@ -102,7 +102,7 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.In
 	return id, refuseEngine(ctx, cfg, s, id, r)
 }
 
-// refuseEngine says why the engine id, which is not the database's, cannot be used.
+// refuseEngine returns the Refusal of the engine id. It replaces r if the settings show an unfinished move or recovery.
 func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id string, r Relation) error {
 	kept, _, err := s.Setting(ctx, EngineSetting)
 	if err != nil {
@@ -126,7 +126,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	return Refusal(cfg, r, open)
 }
 
-// Bind is Check for a program that starts. A database that has no engine yet gets this one.
+// Bind refuses an engine that does not belong to the database. If the database has no engine yet, it stores this one's identity.
 func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Inspector) error {
 	id, err := Check(ctx, cfg, s, m)
 	if err != nil {

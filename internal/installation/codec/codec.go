@@ -23,7 +23,7 @@ const encoding = "binary/gongzhi-aes-gcm"
 // Sealer encrypts payloads with AES-256-GCM, so that access to the engine's database does not reveal a case.
 type Sealer struct {
 	keys map[string]cipher.AEAD // by id, so that a wrong key is told apart from a broken payload
-	ID   string                 // of the one that writes
+	ID   string                 // the id of the key that encrypts
 }
 
 // ParseKey reads one key of 64 hexadecimal digits.
@@ -56,7 +56,7 @@ func NewSealer(keys string) (*Sealer, error) {
 	return s, nil
 }
 
-// Encode implements converter.PayloadCodec.
+// Encode encrypts each payload with the current key, and names that key in the metadata. It implements converter.PayloadCodec.
 func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out, aead := make([]*commonpb.Payload, len(in)), s.keys[s.ID]
 	for i, p := range in {
@@ -74,7 +74,7 @@ func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	return out, nil
 }
 
-// Decode implements converter.PayloadCodec. What was never encrypted passes through.
+// Decode decrypts each payload with the key that it names, and passes plain ones through. It implements converter.PayloadCodec.
 func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out := make([]*commonpb.Payload, len(in))
 	for i, p := range in {

@@ -17,7 +17,7 @@ import (
 // decodeOnly returns payloads unchanged when asked to encode them, which Temporal's command line does before every query.
 type decodeOnly struct{ *Sealer }
 
-// Encode implements converter.PayloadCodec.
+// Encode returns the payloads unchanged.
 func (decodeOnly) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) { return in, nil }
 
 // codecHandler decrypts payloads for Temporal's console and command line. It encrypts none, so a client can read a history that it has

@@ -15,7 +15,7 @@ type panickingConverter struct {
 	inWorkflow bool
 }
 
-// WithWorkflowContext implements converter.ContextAware.
+// WithWorkflowContext returns the converter for workflow code, which panics. It implements converter.ContextAware.
 func (s panickingConverter) WithWorkflowContext(ctx converter.WorkflowContext) converter.DataConverter {
 	inner := s.DataConverter
 	if aware, ok := inner.(converter.ContextAware); ok {
@@ -24,7 +24,7 @@ func (s panickingConverter) WithWorkflowContext(ctx converter.WorkflowContext) c
 	return panickingConverter{inner, true}
 }
 
-// WithContext implements converter.ContextAware.
+// WithContext returns the converter for code outside workflows, which returns errors. It implements converter.ContextAware.
 func (s panickingConverter) WithContext(ctx context.Context) converter.DataConverter {
 	inner := s.DataConverter
 	if aware, ok := inner.(converter.ContextAware); ok {
@@ -33,16 +33,17 @@ func (s panickingConverter) WithContext(ctx context.Context) converter.DataConve
 	return panickingConverter{inner, false}
 }
 
-// FromPayload implements converter.DataConverter.
+// FromPayload decodes a payload into value. In workflow code it panics if an encrypted payload cannot be decoded.
 func (s panickingConverter) FromPayload(p *commonpb.Payload, value any) error {
 	return s.panicIfEncrypted(s.DataConverter.FromPayload(p, value), p)
 }
 
-// FromPayloads implements converter.DataConverter.
+// FromPayloads decodes payloads into values. In workflow code it panics if that fails and one of them is encrypted.
 func (s panickingConverter) FromPayloads(p *commonpb.Payloads, values ...any) error {
 	return s.panicIfEncrypted(s.DataConverter.FromPayloads(p, values...), p.GetPayloads()...)
 }
 
+// panicIfEncrypted returns err, or panics with it if it occurred in workflow code and one of the payloads is encrypted.
 func (s panickingConverter) panicIfEncrypted(err error, payloads ...*commonpb.Payload) error {
 	if err == nil || !s.inWorkflow {
 		return err

@@ -26,7 +26,7 @@ type BackupSettings struct {
 
 const minPassphraseLength = 12 // characters
 
-// Schedule returns the daily backup, without its Take.
+// Schedule validates the settings and returns the schedule of the daily backup. The caller must set its Take.
 func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	var errs []error
 	if b.Dir != "" && !filepath.IsAbs(b.Dir) {
@@ -44,7 +44,7 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 		Encrypted: b.Passphrase != ""}, errors.Join(errs...)
 }
 
-// MaxAge is the age at which the last good backup is too old; 0: never.
+// MaxAge returns the age at which the last good backup raises an alert, or 0 if alerts are off.
 func (b BackupSettings) MaxAge() (time.Duration, error) {
 	hours, err := strconv.Atoi(normalizeSetting(b.AlertHours, "48"))
 	if err != nil || hours < 0 || hours > 8760 {

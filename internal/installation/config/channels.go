@@ -44,7 +44,7 @@ func (c Config) MailConfig(log *slog.Logger) channel.MailConfig {
 	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
 }
 
-// MailsPerMinute returns the limit of mails; 0 is none.
+// MailsPerMinute returns the rate limit of the mail channel, or 0 if there is no limit.
 func (c Config) MailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
 // FileSMS returns the channel that writes text messages for a local gateway, or nil.

@@ -81,6 +81,7 @@ type variable struct {
 	def   string
 }
 
+// variables returns every environment variable with its default and a pointer to the field of c that it sets.
 func (c *Config) variables() []variable {
 	return []variable{
 		{"GONGZHI_DATABASE_URL", &c.DatabaseURL, ""},
@@ -195,7 +196,7 @@ func Load(getenv func(string) string) (Config, error) {
 	return c, errors.Join(errs...)
 }
 
-// Check validates the settings for the parts that the program has.
+// Check validates the settings and reports every mistake at once. server and worker add the settings that each of them requires.
 func (c Config) Check(server, worker bool) error {
 	var errs []error
 	if c.DatabaseURL == "" {
@@ -297,7 +298,7 @@ func (c Config) Periods() (personal.Periods, error) {
 	return p, errors.Join(errs...)
 }
 
-// Site returns the base path and the origins of frames.
+// Site parses the public URL and the origins that may show the pages in a frame.
 func (c Config) Site() (rest.Site, error) { return rest.ReadSite(c.PublicURL, c.FrameOrigins) }
 
 // Keys returns the settings of the installation's keys.

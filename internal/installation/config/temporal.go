@@ -22,7 +22,7 @@ type TemporalAccess struct {
 	APIKey    string // GONGZHI_TEMPORAL_API_KEY
 }
 
-// SharedCredential returns the access to an engine that presents and trusts one certificate, which pem holds with its private key.
+// SharedCredential returns credentials that present one certificate and trust only it. pem holds it with its private key.
 func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
 
 // TLSConfig returns the TLS settings of the connection, or nil if it uses no TLS.

@@ -42,8 +42,8 @@ func IsInside(folder, path string) bool {
 	return false
 }
 
-// CheckBackupPlace refuses a folder among the attachments: every later backup would contain the earlier ones, and any reader of the
-// attachments would get the keys.
+// CheckBackupDir refuses a backup folder inside the folder of attachments: every later backup would contain the earlier ones,
+// and any reader of the attachments would get the keys.
 func CheckBackupPlace(blobURL, dir string) error {
 	if u, err := url.Parse(blobURL); err == nil && u.Scheme == "file" && IsInside(u.Path, dir) {
 		return fmt.Errorf("备份不能放在附件目录 %s 里面，请换一个目录", u.Path)

@@ -72,7 +72,7 @@ func CheckNotMoved(dir string) error {
 	return m.Refusal(dir)
 }
 
-// Refusal says why a marked folder cannot be used.
+// Refusal returns the error which says that the folder was moved to a cluster, or is being moved, and how to undo that.
 func (m Mark) Refusal(dir string) error {
 	state := "已在 %s 搬到集群（%s），请用 gongzhi-server 和 gongzhi-worker。"
 	if !m.Done {

@@ -112,7 +112,7 @@ func (b Blobs) Delete(ctx context.Context, key string) error {
 	return nil
 }
 
-// Open returns a file's content, and refuses one that does not match its hash.
+// Open returns a file's content. It refuses content whose SHA-256 is not the key.
 func (b Blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
 	r, err := b.Bucket.NewReader(ctx, key, nil)
 	if err != nil {

@@ -84,7 +84,8 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 		"请去掉这项设置；要更换密钥的，把文件的内容写在新密钥的逗号后面（ballot.key_wrong）", k.BallotKeyFile)
 }
 
-// BuildRing arranges keys by the installation's fingerprints. It is empty unless they include the oldest that is required.
+// BuildRing returns the key ring of the given keys and of the retired keys that they decrypt. kept are the stored fingerprints,
+// which determine Ring.First. The ring is empty if the oldest required key is not given.
 func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 	required := kept.Required()
 	if len(required) == 0 || !slices.Contains(publics, required[0]) {
@@ -130,7 +131,7 @@ func BallotPrints(k Keys) ([]string, error) {
 	return publics, err
 }
 
-// newBallotKey creates the file of the secret, unless the database requires one that exists already.
+// createBallotKeyFile generates a ballot key, writes it to a file and returns it. It refuses if the database requires an earlier key.
 func newBallotKey(ctx context.Context, file string, s Settings) (keys []seal.Key, publics []string, _ error) {
 	kept, err := ReadPrints(ctx, s, BallotSetting)
 	if err != nil {
@@ -148,7 +149,8 @@ func newBallotKey(ctx context.Context, file string, s Settings) (keys []seal.Key
 	return ParseBallotKeys(text)
 }
 
-// Unlock passes the installation's keys to a store, if they are among the given ones. It creates no key and stores no fingerprint.
+// Unlock gives the store the ballot key ring, so that it can decrypt. It returns false if k lacks the oldest required key. It
+// creates no key and stores no fingerprint.
 func Unlock(ctx context.Context, s *stores.Store, k Keys) (unlocked bool, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err != nil {

@@ -62,7 +62,8 @@ func (k Prints) Lacking(given []string) (at []int) {
 	return at
 }
 
-// checkAndRegisterKeys returns refusal if prints lack a required key. Otherwise it stores the first of prints and returns all stored ones.
+// checkAndRegisterKeys returns refusal if the fingerprints in prints lack a required key, and an error if the first is retired.
+// Otherwise it stores the first fingerprint, if it is new, and returns all stored ones.
 func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
 	for { // again after noting: another program may have been first
 		kept, err := ReadPrints(ctx, s, setting)
@@ -113,9 +114,9 @@ func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 type Kind struct {
 	Name, Title, Setting string
 	Variable             string
-	Loss                 string // what giving it up costs
-	Wrong                error
-	Given                func(Keys) (prints []string, _ error)
+	Loss                 string                                // what giving it up costs
+	Wrong                error                                 // returned if a required key is missing
+	Given                func(Keys) (prints []string, _ error) // returns the fingerprints of the configured keys
 }
 
 // Kinds returns the two kinds of key.
@@ -146,8 +147,8 @@ type keyStore interface {
 	WriteAudit(ctx context.Context, e record.AuditEntry) error
 }
 
-// GiveUp lets programs start without the required keys of a kind, ballot or payload, that k lacks. Unless confirmed, it changes nothing
-// and its error says what would be lost.
+// GiveUp marks as lost the required keys that k lacks, with an audit entry for each, so that programs start without them. name is
+// the kind: ballot or payload. Unless confirmed, it changes nothing and its error says what would be lost.
 func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool) (report string, _ error) {
 	kind, err := KindNamed(name)
 	if err != nil {

@@ -25,8 +25,9 @@ var (
 		"确实丢了的，见命令 key give-up payload（payload.key_wrong）")
 )
 
-// CheckPayloadKey refuses a key that is not the installation's. If no fingerprint is stored yet, the key must decrypt the payload that
-// input returns from an open case (nil: there is none): otherwise a program that starts first with a wrong key would lock out the others.
+// CheckPayloadKey refuses a key that is not the installation's, and stores the fingerprint of a new one. If no fingerprint is
+// stored yet, the key must decrypt the payload that input returns from an open case (nil: there is none): otherwise a program
+// that starts first with a wrong key would lock out the others.
 func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(context.Context) (*commonpb.Payload, error)) error {
 	kept, err := ReadPrints(ctx, s, PayloadSetting)
 	if err != nil {
@@ -50,7 +51,7 @@ func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(con
 	return err
 }
 
-// PayloadPrints returns the fingerprints of keys with commas between them.
+// PayloadFingerprints returns the fingerprints of comma-separated payload keys.
 func PayloadPrints(keys string) (prints []string) {
 	for one := range strings.FieldsFuncSeq(keys, func(r rune) bool { return r == ',' }) {
 		prints = append(prints, Fingerprint(one))

@@ -8,18 +8,18 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// Retired begins the fingerprint of a key that programs no longer need and that must not write again. After that of a ballot key comes the
-// key itself, encrypted with the current one: see WithRetired.
+// Retired is the prefix of the stored fingerprint of a key that programs no longer need and that must not encrypt again. For a
+// ballot key, the fingerprint is followed by the key itself, encrypted with the current one: see WithRetired.
 const Retired = "retired "
 
-// ParseRetired splits a kept fingerprint that is marked as retired.
+// ParseRetired splits a stored value into the fingerprint and the encrypted key, if any, and reports whether it is marked retired.
 func ParseRetired(kept string) (fingerprint, wrapped string, is bool) {
 	rest, is := strings.CutPrefix(kept, Retired)
 	fingerprint, wrapped, _ = strings.Cut(rest, " ")
 	return fingerprint, wrapped, is
 }
 
-// refuseRetired refuses keys whose first, which would write, has been retired.
+// refuseRetired returns an error if the first given fingerprint, whose key would encrypt, is that of a retired key.
 func (k Prints) refuseRetired(given []string) error {
 	for _, kept := range k {
 		if fingerprint, _, is := ParseRetired(kept); is && len(given) > 0 && given[0] == fingerprint {

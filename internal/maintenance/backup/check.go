@@ -70,6 +70,7 @@ func (c *backupCheck) printManifest(m *backupfile.Manifest) {
 		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
 }
 
+// checkCounts adds an error if the database's row counts differ from the manifest's. Without a manifest it does nothing.
 func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	if m == nil {
 		return
@@ -81,6 +82,7 @@ func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables,
 	}
 }
 
+// checkAttachments adds an error if the manifest lacks an attachment of a case, or has it with another hash.
 func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	var wrong []string
 	all := 0
@@ -125,6 +127,7 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 	}
 }
 
+// checkKeys compares the configured ballot and payload keys with the fingerprints in s, and adds an error for each that is wrong.
 func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadPrints(ctx, s, kind.Setting)
@@ -193,7 +196,8 @@ func (c *backupCheck) rebuildAdvice() string {
 	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
 }
 
-// checkEngine reads the history of every open case from the engine's tables, and decrypts its input.
+// checkEngine adds an error for open cases whose history in the engine's tables is missing, damaged, behind the event log, or
+// cannot be decrypted.
 func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, record)
 	if err != nil {

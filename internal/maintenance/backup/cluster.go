@@ -56,8 +56,8 @@ func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config,
 	return doctor.ExplainAddress(cfg, err, d.setting, d.address)
 }
 
-// Cluster writes the databases and files of a working cluster into one file, with or without those of the engine, and checks the snapshots
-// that it has dumped.
+// WriteCluster writes the databases and attachments of a running cluster into the backup file to, and checks the dumped snapshots.
+// recordOnly leaves out the engine's databases. If the check passes, it stores the time of the backup in the database.
 func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
 	if recordOnly {
 		cfg.TemporalDatabaseURL, cfg.TemporalVisibilityURL = "", ""
@@ -110,6 +110,7 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	return nil
 }
 
+// manifestFingerprints is a keyring.SettingReader over the key fingerprints in a manifest.
 type manifestPrints map[string]string
 
 func (k manifestPrints) Setting(_ context.Context, name string) (string, bool, error) {
@@ -124,7 +125,8 @@ func errNotWritten(ctx context.Context, err error) error {
 	return fmt.Errorf("没有备份：%w", err)
 }
 
-// backupVerdict returns the verdict on a new backup. One that fails the check is complete and stays: it may be the best available.
+// backupVerdict returns the collected errors of a new backup, or prints that it succeeded. A file that fails the check is
+// complete and stays: it may be the best available.
 func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfile.Manifest) error {
 	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
 		return err
@@ -161,7 +163,7 @@ func openClusterFiles(ctx context.Context, c config.Config) (*blob.Bucket, error
 	return bucket, doctor.ExplainAddress(c, err, "GONGZHI_BLOB_URL", c.BlobURL)
 }
 
-// addDumps takes the snapshots, which moment keeps, and adds their dumps.
+// addDumps takes consistent snapshots of the databases, fills in the manifest and adds a dump of each. The snapshots stay open in moment.
 func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, moment *dump.Moment) error {
 	var addresses, files []string
 	for _, d := range databasesOf(cfg) {
@@ -291,7 +293,8 @@ func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a
 	return into, nil
 }
 
-// checkCluster checks the restored databases, and migrates the record. engineAt is empty if the engine's was not restored.
+// prepareAndCheckCluster migrates the restored database, records the restore in it, and checks it. engineAt is the URL of the
+// engine's restored database, which is checked too, or "".
 func (c *backupCheck) checkCluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
 	record, err := sql.Open("pgx", c.cfg.DatabaseURL)
 	if err != nil {

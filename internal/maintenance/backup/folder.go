@@ -32,7 +32,8 @@ type Folder struct {
 	HasKeys bool
 }
 
-// Backup writes the folder into one file, whether or not its program runs, and checks the result.
+// Backup writes the folder into one file, whether or not its program runs, and checks the result. If the check passes, it stores
+// the time of the backup in the database. recordOnly leaves out the engine's database.
 func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
 		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
@@ -207,8 +208,8 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	return nil
 }
 
-// unpack makes the folder, which gets its name when it is complete. One that exists may be a mount point, so it is filled from within.
-// Backups of earlier releases also have the databases' logs.
+// unpack extracts the databases, key and attachments of a backup into a scratch folder, and then renames it to f.Dir. An existing
+// f.Dir may be a mount point, so it is filled from within. Backups of earlier releases also have the databases' logs.
 func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) error {
 	parent := filepath.Dir(f.Dir)
 	if exists {
@@ -282,7 +283,7 @@ func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile
 	c.checkEngine(ctx, record, engine)
 }
 
-// withStore migrates a copy of the record, lets verify read it, and tries the keys.
+// migrateAndCheckStore migrates and opens the database at address, calls verify with it, and checks the keys and poll ledgers.
 func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*stores.Store)) error {
 	if err := store.Migrate(ctx, address); err != nil {
 		return err
@@ -298,6 +299,7 @@ func (c *backupCheck) withStore(ctx context.Context, address string, verify func
 	return s.Close()
 }
 
+// openIntact opens an SQLite file, and refuses one that fails the integrity check.
 func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	if _, err := os.Stat(file); err != nil {
 		return nil, errors.New("备份里没有这个文件")

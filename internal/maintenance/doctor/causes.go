@@ -131,8 +131,8 @@ func explainFileError(err error) (text, advice string) {
 // mayWrite is W_OK of access(2).
 const mayWrite = 2
 
-// WritableFolder asks the system whether files can be made in a folder. It makes none, since another program may take whatever appears there.
-// If made is set, the program makes a missing folder itself, so the nearest folder above counts.
+// CheckWritableFolder returns an error unless files can be created in a folder. It creates none, since another program may take
+// whatever appears there. If made is set, the program creates a missing folder itself, so the nearest existing parent is checked.
 func WritableFolder(dir string, made bool) error {
 	for {
 		err := syscall.Access(strings.TrimSuffix(dir, "/")+"/.", mayWrite)

@@ -80,6 +80,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	return err
 }
 
+// secrets returns the configured passwords and keys, which must be removed from printed errors.
 func (d Diagnosis) secrets() []string {
 	c := d.Config
 	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.SMS.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey,
@@ -213,6 +214,7 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 	return Findingf(OK, "%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
 }
 
+// checkKeys compares the configured ballot and payload keys with the fingerprints in the database.
 func (e *examination) checkKeys(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {

@@ -71,7 +71,8 @@ func (e *examination) checkEngine(ctx context.Context) Finding {
 	return Findingf(OK, "Temporal %s", version)
 }
 
-// explainDialError connects to the engine again without gRPC, which reduces the cause of a failed connection to a string.
+// explainDialError returns the finding for a failed connection to the engine. To learn the cause it connects again without gRPC,
+// which reduces the cause to a string.
 func (e *examination) explainDialError(ctx context.Context, failed error) Finding {
 	address := strings.TrimPrefix(e.Config.TemporalAddress, "dns:///")
 	secured, err := e.Config.TemporalAccess.TLSConfig()
@@ -153,6 +154,7 @@ func (e *examination) checkNamespaces(ctx context.Context, c client.Client) Find
 	return Findingf(OK, "%s（办结以后保留 %d 天）和 %s", name, int(kept.Hours()/24), config.SweepsNamespace(name))
 }
 
+// checkWorkers checks that workers are polling the task queues of cases and of housekeeping.
 func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding {
 	name, now := e.Config.TemporalNamespace, time.Now()
 	cases, err := engine.NewInspector(c, name).Queue(ctx, engine.TaskQueue, "办件")

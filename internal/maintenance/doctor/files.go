@@ -51,7 +51,8 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 
 const attachmentSampleSize = 20
 
-// checkAttachmentSample looks for a sample of the cases' attachments, from the first to the last. A nil bucket is a folder that does not exist.
+// checkAttachmentSample checks that an evenly spread sample of the cases' attachments exists in the bucket. The finding counts
+// only if failed is set. A nil bucket stands for a folder that does not exist.
 func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bucket) (_ Finding, failed bool) {
 	s, err := e.store()
 	if err != nil { // the check of the database reports it

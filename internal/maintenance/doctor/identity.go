@@ -35,7 +35,7 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 	return Findingf(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
-// checkStoredEngineIdentity is checkEngineIdentity for a single machine that is not running. It reads the engine's file.
+// checkStoredEngineIdentity checks that the engine's file belongs to the database, on a single machine that is not running.
 func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {

@@ -78,6 +78,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 	return checks
 }
 
+// checkDatabaseForBackup checks that a database is reachable, and not through a transaction pooler, which a backup cannot use.
 func checkDatabaseForBackup(ctx context.Context, address, setting string) Finding {
 	switch p, err := pooler.Probe(ctx, address); {
 	case err != nil:
@@ -88,6 +89,7 @@ func checkDatabaseForBackup(ctx context.Context, address, setting string) Findin
 	return Findingf(OK, "连得上")
 }
 
+// checkFileStore writes, reads and deletes a test file in the file store, and looks for a sample of the attachments.
 func (e *examination) checkFileStore(ctx context.Context) Finding {
 	setting := e.settingName("GONGZHI_BLOB_URL")
 	if u, err := url.Parse(e.Config.BlobURL); err == nil && u.Scheme == "file" && (e.Folder != "" || u.Query().Has("create_dir")) {
@@ -133,6 +135,7 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 	return Findingf(OK, "写入、读出、删除都可以")
 }
 
+// checkMail connects and signs in to the mail server, and sends a test mail if MailTo is set.
 func (e *examination) checkMail(ctx context.Context) Finding {
 	c := e.Config
 	if c.SMTPAddress == "" {
@@ -193,7 +196,8 @@ func (e *examination) checkIdentityProvider(ctx context.Context) Finding {
 	}
 }
 
-// checkSMSProvider checks the account at the SMS provider. Only a message shows whether key, sign and templates are right, and it costs money.
+// checkSMSProvider checks that the SMS provider is reachable, and sends three test messages if SMSTo is set. Only a message shows
+// whether key, signature and templates are right, and it costs money.
 func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	settings := e.Config.SMS
 	if settings.Provider == "" && settings.Account == "" {

@@ -27,8 +27,8 @@ func (n WrongResults) Error() string {
 	return fmt.Sprintf("有 %d 件办件的结果不合规定，须人工复核", int(n))
 }
 
-// VerifyResults names the cases whose result breaks a rule that can be read from the record. It writes nothing to the store. The error is
-// WrongResults if it has named any.
+// VerifyResults prints the cases and contracts whose recorded result breaks a rule, and returns WrongResults if there are any. It
+// writes nothing to the store.
 func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys keyring.Keys, reads purchasing.Reads) error {
 	numbers, err := s.RecordedCases(ctx)
 	if err != nil {
@@ -93,6 +93,8 @@ type resultReader struct {
 	skipped    bool // a case was checked without them, or not at all
 }
 
+// checkCase returns the rules that a case's result breaks. Without the ballot key it leaves out a purchase's offers and
+// challenges, and sets r.skipped.
 func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultcheck.Finding, error) {
 	events, err := r.store.Events(ctx, number, 0, 0)
 	if err != nil || len(events) == 0 {
@@ -139,6 +141,7 @@ func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Ro
 	return known && (canRefuse || stage.Judges) && p.ExcludesApplicant(stage, filedAs)
 }
 
+// loadChallenges returns the suppliers' challenges (质疑) to the outcome of a purchase, each with the case that registered it, if any.
 func (r *resultReader) loadChallenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
 	letters, err := r.purchases.Letters(ctx, number)
 	for _, l := range letters {
@@ -154,6 +157,7 @@ func (r *resultReader) loadChallenges(ctx context.Context, number string) (all [
 	return all, err
 }
 
+// loadSealedPrices decrypts the offers of a round and returns their prices, keyed both by supplier name and by supplier code.
 func (r *resultReader) loadSealedPrices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
 	secret, err := r.store.CaseKey(ctx, round.Case, "")
 	if err != nil {

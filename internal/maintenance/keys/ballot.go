@@ -19,6 +19,8 @@ const neverRenewed = `以下内容不能重新加密，仍由旧密钥算出。�
   以前发起的办件的档案签名，表决的口令、假名和检查点：已经发出和公布，公钥不变才能核验。
   证件号码和评审专家姓名的摘要，动态口令的恢复码：没有原文，不能重算。`
 
+// retireBallotKeys re-encrypts the database with the current ballot key, and retires the former keys that no open case needs. A
+// retired key is stored encrypted with the current one.
 func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	keys, publics, err := keyring.ReadBallotKeys(r.cfg.Keys())
 	if err != nil {
@@ -55,8 +57,8 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	return r.retireUnneeded(ctx, needs, mark)
 }
 
-// findBallotNeeds returns the open cases that still derive secrets from the key under which they were filed. places has the indexes of
-// the former keys, by id. A case in execution, which can take years, is left out: its poll or tender is over.
+// findBallotNeeds returns the open cases that still derive secrets from a former key, by the key's index in r.kept. places maps
+// key ids to those indexes. A case in execution, which can take years, is left out: its poll or tender is over.
 func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	for _, p := range catalog.All() {

@@ -74,6 +74,7 @@ func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, ne
 	return r.addWorkflowNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
 }
 
+// addCaseNeeds adds to needs the open cases whose workflow history has a payload encrypted with a former key.
 func (r *retirement) addCaseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
 	var recorded []string
 	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
@@ -137,7 +138,8 @@ func (r *retirement) rebuildCase(ctx context.Context, m repair.Repairer, number 
 	return m.Rebuild(ctx, number, drift, repair.RebuildRequest(ctx))
 }
 
-// applyOutcomes says of each case that is left why it was not rebuilt. In a dry run it removes those that can be.
+// applyOutcomes updates needs with the results of rebuildCases: it notes why each remaining case still needs its key. In a dry
+// run it removes the cases that can be rebuilt.
 func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]*procedure.Error) {
 	for at, list := range needs {
 		var left []keyNeed

@@ -26,9 +26,9 @@ type retirement struct {
 	out          io.Writer
 	dry          bool
 	kind         keyring.Kind
-	kept         keyring.Prints
-	given        []string
-	former       []int // places in kept of the keys to retire
+	kept         keyring.Prints // the fingerprints in the database
+	given        []string       // the fingerprints of the configured keys
+	former       []int          // indexes in kept of the keys to retire
 	lastProgress time.Time
 }
 
@@ -55,8 +55,8 @@ func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Sto
 	return err
 }
 
-// findFormerKeys finds the keys to retire. The first given key must be the last with which a program has started to write: by the steps of a
-// rotation, all programs can then read what it encrypts.
+// findFormerKeys sets r.given, r.kept and r.former, the keys to retire. It refuses unless the first given key is the newest that a
+// program has started with: by the steps of a rotation, all programs can then read what that key encrypts.
 func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	if r.given, err = r.kind.Given(r.cfg.Keys()); err != nil {
 		return err

@@ -50,7 +50,7 @@ func (m *move) checkSettings() error {
 
 func (m *move) keyFile() string { return filepath.Join(m.Dir, datadir.KeyFile) }
 
-// errBallotKey says where the cluster's ballot key comes from. It never shows a key.
+// errBallotKey returns an error with the cause, and advice on where to find the ballot key for the cluster. It never shows a key.
 func (m *move) errBallotKey(cause string) error {
 	from := "数据目录里没有 ballot.key，所以要用单机设置里的那个 GONGZHI_BALLOT_KEY；那里也没有的，从备份里找回 ballot.key"
 	if _, err := os.Stat(m.keyFile()); err == nil {
@@ -87,7 +87,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	return err
 }
 
-// checkClock refuses a demonstration or a training district, whose cases have virtual time.
+// checkDemoFlag refuses demo or training data, whose cases have virtual time, without --demo, and real data with it.
 func (m *move) checkClock(ctx context.Context, s *stores.Store) error {
 	_, demo, err := s.Setting(ctx, config.DemoClockSetting)
 	switch {
@@ -120,7 +120,8 @@ func (m *move) checkTarget(ctx context.Context) error {
 	return nil
 }
 
-// verify checks the hash chains, the files that cases name, and the ledgers of the votes. It prints what is wrong; only the error is fatal.
+// verify checks the hash chains, the attachments and the poll ledgers, and prints what is wrong. whole reports that nothing is;
+// the error means that the check could not be completed.
 func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
 	broken := integrity.VerifyAll(ctx, m.out, s, filesAt)
 	if broken != nil {
@@ -142,7 +143,7 @@ func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, chec
 	return l, broken == nil && l.Faults == nil, nil
 }
 
-// checkRunning asks the engine for every case that is open in the record, and returns their number.
+// checkRunning returns the number of open cases, or an error if one of them has no running workflow in the engine.
 func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 	var open, missing []string
 	if err := s.EachOpenCase(ctx, func(o record.Opened) { open = append(open, o.Case) }); err != nil {

@@ -126,6 +126,7 @@ func (m *move) target() string {
 	return u.Host + u.Path
 }
 
+// isCopiedByThisMove reports whether the cluster's database was filled by the move that the folder's mark names.
 func (m *move) isCopied(ctx context.Context) (bool, error) {
 	if m.mark.ID == "" {
 		return false, nil
@@ -142,12 +143,14 @@ func (m *move) isCopied(ctx context.Context) (bool, error) {
 type source struct {
 	url     string
 	store   *stores.Store
-	files   []string
+	files   []string // the keys of the stored files, sorted
 	ledgers polls.Ledgers
-	whole   bool
+	whole   bool // verification found nothing wrong
 }
 
-// copyToCluster checks both sides, and then copies files, checkpoints and tables, in this order: a row must not name what is not there.
+// checkAndCopyToCluster checks both sides and, in a dry run, only reports what it would copy. Otherwise it copies files,
+// checkpoints and tables, in this order: a row must not name what is not there. Just before the tables are committed it writes
+// the mark that stops the old folder from starting.
 func (m *move) copyToCluster(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err
@@ -217,7 +220,8 @@ func countRows(sums []store.TableSum) (n int64) {
 	return n
 }
 
-// loadSource copies the folder's database to a file, upgrades the copy as a start would, and verifies it.
+// loadSource copies the folder's database to a file, upgrades and encrypts the copy as a start would, and verifies it. It refuses
+// damaged data without --as-is. The caller closes from.store, also after an error.
 func (m *move) loadSource(ctx context.Context, file string) (from source, err error) {
 	m.printf("核验数据目录 %s", m.Dir)
 	if err := store.CopyFile(ctx, filepath.Join(m.Dir, datadir.RecordFile), file); err != nil {
@@ -269,7 +273,8 @@ func (m *move) encryptPlainText(ctx context.Context, s *stores.Store) error {
 	return s.WipePlainText(ctx)
 }
 
-// checkCheckpointDir keeps an open vote from losing the checkpoint by which a restored, older database is noticed.
+// checkCheckpointDir returns an error if a poll is open and the cluster has no checkpoint folder. The poll would lose the
+// checkpoint by which a restored, older database is noticed.
 func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 	if m.cfg.CheckpointDir == "" && l.Open > 0 {
 		return fmt.Errorf("有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群只在那里另存检查点（move.checkpoints）", l.Open)
@@ -306,13 +311,14 @@ func (m *move) dryRun(ctx context.Context, from source) error {
 	return m.tryRecovery(ctx, from, m.out)
 }
 
+// tryRecovery runs the command recover as a dry run on the copy of the database.
 func (m *move) tryRecovery(ctx context.Context, from source, out io.Writer) error {
 	cfg := m.cfg
 	cfg.DatabaseURL = from.url
 	return repair.Recover(ctx, cfg, m.Repairer, out, repair.RecoverOptions{DryRun: true})
 }
 
-// checkRecoverable refuses to move a case that runs on the one machine and would not on the cluster.
+// checkRecoverable refuses the move if an open case could not be rebuilt on the cluster. With --as-is it checks nothing.
 func (m *move) checkRecoverable(ctx context.Context, from source) error {
 	if m.AsIs {
 		return nil
@@ -325,7 +331,7 @@ func (m *move) checkRecoverable(ctx context.Context, from source) error {
 	return err
 }
 
-// finish verifies the cluster's copy, and rebuilds the running cases in its engine.
+// finish verifies the cluster's copy, rebuilds the running cases in its engine, and marks the folder's move as done.
 func (m *move) finish(ctx context.Context) (err error) {
 	s, err := m.OpenStore(ctx, m.cfg)
 	if err != nil {

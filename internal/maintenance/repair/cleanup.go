@@ -36,6 +36,7 @@ func (c *caseCloser) addEvent(kind procedure.EventType, actor procedure.Actor, p
 	c.events = append(c.events, e)
 }
 
+// VoidPoll calls every feature's Abandon hook, which voids the case's poll if it has one. An error is stored in c.err.
 func (c *caseCloser) VoidPoll() {
 	for _, m := range c.features {
 		if c.err == nil && m.Abandon != nil {
@@ -44,6 +45,7 @@ func (c *caseCloser) VoidPoll() {
 	}
 }
 
+// ListedItems returns the items that the case has put on its district's task lists. An error is stored in c.err.
 func (c *caseCloser) ListedItems() (items []procedure.ListItem) {
 	if c.err == nil {
 		items, c.err = (&activities.Activities{Lists: c.store}).FindItems(c.ctx, activities.ItemRequest{District: c.kase.District, Case: c.kase.Number})
@@ -51,6 +53,7 @@ func (c *caseCloser) ListedItems() (items []procedure.ListItem) {
 	return items
 }
 
+// PublishList allocates a new version of the district's task lists, and adds the events that publish it and post its notice.
 func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	if c.err != nil {
 		return
@@ -65,6 +68,7 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	c.addEvent(procedure.NoticePosted, procedure.SystemEngine, n)
 }
 
+// Enter adds the event that writes a row to a register.
 func (c *caseCloser) Enter(row procedure.Registered) {
 	c.addEvent(procedure.RegisterEntered, procedure.SystemEngine, row)
 }

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Examine says why a case needs a new run, or InStep. It reads the whole history.
+// Examine returns the reason why a case needs a new workflow run, or InStep if it needs none. It reads the whole history.
 func (m Repairer) Examine(ctx context.Context, number string) (record.Drift, error) {
 	drift, err := m.Recovery.Examine(ctx, number)
 	if err != nil || drift != record.InStep {
@@ -73,8 +73,9 @@ func (m Repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number 
 	return nil
 }
 
-// prepareScript finds the script of a case and returns the number of its last event. The batch keeps the script for as long as no event
-// is added. A case without a journal that has gone on meanwhile is refused: it would need a second search, which may fail.
+// prepareScript rebuilds a case in a dry run, and returns the sequence number of its last event. The batch caches the resulting
+// replay script for as long as no event is added. A case without recorded inputs that has gone on meanwhile is refused: it would
+// need a second search for its script, which may fail.
 func (m Repairer) prepareScript(ctx context.Context, batch *recovery.Batch, number string) (int64, error) {
 	before, err := m.Store.LastEvent(ctx, number)
 	if err != nil {

@@ -40,6 +40,7 @@ func Recover(ctx context.Context, cfg config.Config, open Opener, out io.Writer,
 	})
 }
 
+// run rebuilds the selected cases, binds the database to the engine and prints the report. It refuses another database's engine.
 func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 	id, err := binding.Check(ctx, cfg, r.repairer.Store, r.repairer.Inspector)
 	if errors.Is(err, binding.ErrWrongEngine) {
@@ -78,7 +79,7 @@ type recoveryRun struct {
 	mu       sync.Mutex
 	total    int
 	done     int
-	shown    time.Time // progress
+	shown    time.Time // when progress was last printed
 	inStep   int
 	others   int // open cases that were not named
 	rebuilt  []string
@@ -128,7 +129,8 @@ func RebuildRequest(ctx context.Context) record.RepairRequest {
 	return record.RepairRequest{Actor: by.By, Reason: "按记录重建"}
 }
 
-// selectCases returns the cases that were named, or all that are open on either side.
+// selectCases returns the cases in r.Numbers, and counts the other open ones in r.others. Without numbers it returns all that
+// are open in the database or in the engine.
 func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	all := map[string]bool{}
 	for _, number := range r.Numbers {
@@ -152,6 +154,8 @@ func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	return slices.Sorted(maps.Keys(all)), err
 }
 
+// recoverOne rebuilds a case if it needs that, and counts the result for the report. A refused rebuild is counted, not returned.
+// If only the engine has the case, its number is skipped, so that it is not allocated again.
 func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
 	drift, err := r.repairer.Examine(ctx, number)
 	switch {
@@ -195,6 +199,7 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	return nil
 }
 
+// bindEngine stores id as the database's engine and audits the recovery, unless nothing has changed.
 func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	former, _, err := r.repairer.Store.Setting(ctx, binding.EngineSetting)
 	if err != nil || former == id && len(r.rebuilt)+r.outlived == 0 {
@@ -211,6 +216,7 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	return r.repairer.Store.SaveSetting(ctx, binding.EngineSetting, id)
 }
 
+// printReport prints the result, and returns ErrUnrecovered if a case could not be rebuilt.
 func (r *recoveryRun) printReport() error {
 	list := func(lines []string, format string) {
 		if len(lines) == 0 {

@@ -37,8 +37,8 @@ func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 	return m.Store.MarkFaultsStale(ctx, number)
 }
 
-// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost, out
-// of step, unreadable or near a limit of the engine.
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is
+// lost, out of step, unreadable or near a limit of the engine. For a closed case it sends the outcome to the parent again.
 func (m Repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
 	drift, err := m.Examine(ctx, number)
 	if err != nil {
@@ -87,8 +87,8 @@ func (m Repairer) refile(ctx context.Context, number string) error {
 		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
 }
 
-// MayAbandon returns an error for a case that is in step, or that Reconcile would repair. A failed workflow may be abandoned, because it
-// could fail again after a rebuild.
+// MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A failed
+// workflow may be abandoned, because it could fail again after a rebuild.
 func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	drift, err := m.Examine(ctx, number)
 	waits, err2 := m.Store.IsFilingPending(ctx, number)
@@ -163,7 +163,8 @@ func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	return err
 }
 
-// recordTermination appends the last events of a case whose workflow is gone. Nothing else numbers its events any more.
+// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its clocks, undo
+// its effects and close it, and signals its parent and children. Nothing else numbers its events any more.
 func (m Repairer) recordTermination(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {

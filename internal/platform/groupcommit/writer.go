@@ -60,12 +60,14 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 // Wait blocks until all queued items are written. Call it after the last Do and before closing what Write writes to.
 func (w *Writer[T]) Wait() { w.idle.Wait() }
 
+// run writes batches until the queue is empty.
 func (w *Writer[T]) run() {
 	for batch := w.takeBatch(); len(batch) > 0; batch = w.takeBatch() {
 		w.writeOrSplit(batch)
 	}
 }
 
+// takeBatch removes from the queue and returns up to w.Most items with distinct keys. If there is none, it clears w.running.
 func (w *Writer[T]) takeBatch() []entry[T] {
 	w.mu.Lock()
 	defer w.mu.Unlock()

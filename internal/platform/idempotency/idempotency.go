@@ -11,7 +11,7 @@ import (
 type Call struct {
 	User   string // the caller; empty without a session
 	Key    string
-	Digest string // of the request
+	Digest string // the hash of the request
 }
 
 // ForKey returns the call of a write that the program makes itself, and whose key determines its content.

@@ -30,7 +30,7 @@ const (
 	Handshake   Cause = "对方拒绝了 TLS 握手"
 )
 
-// Of returns the cause of err.
+// Of classifies a network error. It returns "" for any other error.
 func Of(err error) Cause {
 	var invalid x509.CertificateInvalidError
 	var op *net.OpError

@@ -26,20 +26,20 @@ func Doubling(first, longest time.Duration) (waits []time.Duration) {
 // History is what has happened to a delivery before an attempt.
 type History struct {
 	Failures int
-	Began    time.Time // of the first attempt; only Policy.TryFor needs it
+	Began    time.Time // the time of the first attempt; only Policy.TryFor needs it
 }
 
 // Outcome is the result of an attempt.
 type Outcome struct {
 	Err      error // nil: delivered
 	At       time.Time
-	Failures int       // in a row, this attempt included
-	Next     time.Time // of the next attempt; zero: delivered or given up
+	Failures int       // consecutive failures, this attempt included
+	Next     time.Time // the time of the next attempt; zero: delivered or given up
 	// Interrupted means that the attempt failed while the program was stopping, so the receiver may not be the cause.
 	Interrupted bool
 }
 
-// Judge returns the outcome of an attempt that has just ended with err.
+// Judge returns the outcome of an attempt that has just ended with err: the count of failures, and the time of the next attempt, if any.
 func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 	if err == nil {
 		return Outcome{At: now}
@@ -75,7 +75,7 @@ func (e *PermanentError) Error() string { return e.Reason }
 // Postponed means that a delivery was not attempted: its server has just failed for another delivery, or is rate limited.
 type Postponed struct {
 	Reason string
-	Until  time.Time // of the next attempt; zero: after the policy's wait
+	Until  time.Time // the time of the next attempt; zero: after the policy's wait
 }
 
 // Error returns the reason, in Chinese.

@@ -12,7 +12,8 @@ const (
 	Unreadable            // none of them
 )
 
-// Renew encrypts the output of SealText again with the key that writes, if its age is Former.
+// Renew returns an output of SealText encrypted with the current key, and which key it was under. A value that is not under a
+// former key is returned unchanged.
 func (l Lock) Renew(owner, sealed string) (string, Age) {
 	if _, current := (Lock{aead: l.aead}).OpenText(owner, sealed); current || !strings.HasPrefix(sealed, versionPrefix) {
 		return sealed, Current

@@ -19,7 +19,7 @@ func (r Ring) ID(k Key) string {
 	return hex.EncodeToString(k.Digest("gongzhi key id 1")[:8])
 }
 
-// For derives the keys for one purpose. The result has no First.
+// For returns a ring of the keys derived from r's for one purpose. The result has no First.
 func (r Ring) For(purpose string) (derived Ring) {
 	for _, k := range r.Keys {
 		derived.Keys = append(derived.Keys, k.For(purpose))
@@ -36,5 +36,5 @@ func (r Ring) Cipher() Lock {
 	return l
 }
 
-// Lock returns the Cipher for a purpose.
+// Lock returns a cipher whose keys are derived from the ring's for one purpose.
 func (r Ring) Lock(purpose string) Lock { return r.For(purpose).Cipher() }

@@ -15,6 +15,7 @@ type logFile struct {
 	open *os.File
 }
 
+// setName sets the path of the write-ahead log, and opens the file.
 func (f *logFile) setName(name string) error {
 	f.mu.Lock()
 	f.name = name

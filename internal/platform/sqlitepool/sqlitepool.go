@@ -56,7 +56,7 @@ func (k connector) Connect(context.Context) (driver.Conn, error) {
 	return &cachingConn{connection: inner, cache: map[string]*statement{}, log: k.log}, nil
 }
 
-// Close is called by the pool when it closes.
+// Close closes the descriptor of the write-ahead log. The pool calls it when it closes.
 func (k connector) Close() error { return k.log.file.close() }
 
 type connection interface {
@@ -78,10 +78,11 @@ type cachingConn struct {
 	logOpen bool // the Log has a descriptor of the file that this connection writes
 }
 
-// IsValid makes the pool drop a connection on which fsync could not be turned back on.
+// IsValid reports whether the pool may reuse the connection. It may not if fsync could not be turned back on.
 func (k *cachingConn) IsValid() bool { return !k.unsafe && k.connection.IsValid() }
 
-// ExecContext leaves scripts and transactions to the driver; the rest is prepared.
+// ExecContext runs a query without arguments, such as a script, directly. For any other it returns driver.ErrSkip, so that
+// database/sql prepares it through the cache.
 func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Result, error) {
 	if len(args) == 0 {
 		return k.connection.ExecContext(ctx, query, args)
@@ -89,6 +90,7 @@ func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driv
 	return nil, driver.ErrSkip
 }
 
+// PrepareContext returns the cached statement of a query if it is idle. Otherwise it prepares one, and caches it if none is cached.
 func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
 	if s := k.cache[query]; s != nil && !s.busy {
 		s.busy = true
@@ -142,6 +144,7 @@ type statement struct {
 	busy bool
 }
 
+// Close marks the statement as idle. It stays prepared in the cache.
 func (s *statement) Close() error {
 	s.busy = false
 	return nil

@@ -21,6 +21,7 @@ type unsynced struct{}
 // commit, or Log.Sync, makes it durable. Until then a power failure may roll it back, atomically.
 func Unsynced(ctx context.Context) context.Context { return context.WithValue(ctx, unsynced{}, true) }
 
+// ExecContext runs the statement, without fsync if ctx is Unsynced.
 func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
 	if ctx.Value(unsynced{}) != nil {
 		if err := s.on.stopSyncing(); err != nil {
@@ -31,6 +32,7 @@ func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (
 	return s.prepared.ExecContext(ctx, args)
 }
 
+// BeginTx begins a transaction, which commits without fsync if ctx is Unsynced.
 func (k *cachingConn) BeginTx(ctx context.Context, o driver.TxOptions) (driver.Tx, error) {
 	if ctx.Value(unsynced{}) == nil {
 		return k.connection.BeginTx(ctx, o)
@@ -61,6 +63,7 @@ func (t unsyncedTx) Rollback() error {
 	return t.Tx.Rollback()
 }
 
+// stopSyncing turns off fsync at commit on this connection. It first opens the log file, so that Log.Sync sees any failed write.
 func (k *cachingConn) stopSyncing() error {
 	if !k.logOpen {
 		// Reading the schema creates the log, which then lasts as long as this connection.
@@ -76,6 +79,7 @@ func (k *cachingConn) stopSyncing() error {
 	return err
 }
 
+// resumeSyncing turns fsync at commit back on. If that fails, it marks the connection to be dropped.
 func (k *cachingConn) syncAgain() {
 	if _, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); err != nil {
 		k.unsafe = true
@@ -108,7 +112,7 @@ func newLog() *Log {
 	return l
 }
 
-// LogOf returns the log of a pool created by Open.
+// LogOf returns the write-ahead log of a pool created by Open, and opens its file for syncing.
 func LogOf(pool *sql.DB) (*Log, error) {
 	ours, is := pool.Driver().(connector)
 	if !is {

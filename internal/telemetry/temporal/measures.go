@@ -36,7 +36,7 @@ type meters struct {
 // latencyBuckets end with a long poll.
 var latencyBuckets = []float64{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60}
 
-// WithTags implements client.MetricsHandler.
+// WithTags returns a copy of the handler with the tags as label values. It drops tags that are not in labels.
 func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	for name, value := range tags {
 		i := slices.Index(labels[:], name)
@@ -67,7 +67,7 @@ func loadOrRegister[V prometheus.Collector](m *meters, name string, make func() 
 	return v, ok
 }
 
-// Counter implements client.MetricsHandler.
+// Counter returns the Prometheus counter name_total, or one that does nothing if it cannot be registered.
 func (h handler) Counter(name string) client.MetricsCounter {
 	name = strings.TrimSuffix(name, "_total") + "_total"
 	v, ok := loadOrRegister(h.meters, name, func() *prometheus.CounterVec {
@@ -79,7 +79,7 @@ func (h handler) Counter(name string) client.MetricsCounter {
 	return counter{v.WithLabelValues(h.values[:]...)}
 }
 
-// Gauge implements client.MetricsHandler.
+// Gauge returns the Prometheus gauge of a name, or one that does nothing if it cannot be registered.
 func (h handler) Gauge(name string) client.MetricsGauge {
 	v, ok := loadOrRegister(h.meters, name, func() *prometheus.GaugeVec {
 		return prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: "Of the engine's library."}, labels[:])
@@ -90,7 +90,7 @@ func (h handler) Gauge(name string) client.MetricsGauge {
 	return gauge{v.WithLabelValues(h.values[:]...)}
 }
 
-// Timer implements client.MetricsHandler.
+// Timer returns the Prometheus histogram name_seconds, or a timer that does nothing if it cannot be registered.
 func (h handler) Timer(name string) client.MetricsTimer {
 	name += "_seconds"
 	v, ok := loadOrRegister(h.meters, name, func() *prometheus.HistogramVec {
@@ -109,11 +109,11 @@ type (
 	timer   struct{ prometheus.Observer }
 )
 
-// Inc implements client.MetricsCounter.
+// Inc adds n to the counter.
 func (c counter) Inc(n int64) { c.Add(float64(n)) }
 
-// Update implements client.MetricsGauge.
+// Update sets the gauge to v.
 func (g gauge) Update(v float64) { g.Set(v) }
 
-// Record implements client.MetricsTimer.
+// Record adds a duration to the histogram, in seconds.
 func (t timer) Record(d time.Duration) { t.Observe(d.Seconds()) }

@@ -85,7 +85,7 @@ func endSpan(span trace.Span, err error) {
 	}
 }
 
-// InterceptClient implements interceptor.ClientInterceptor.
+// InterceptClient returns the interceptor that traces a client's workflow starts and updates.
 func (t *tracing) InterceptClient(next interceptor.ClientOutboundInterceptor) interceptor.ClientOutboundInterceptor {
 	return &clientInterceptor{ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next}, tracing: t}
 }
@@ -96,13 +96,14 @@ type clientInterceptor struct {
 	tracing *tracing
 }
 
+// startSpan starts a client span for the workflow id, and puts it in the call's header.
 func (c *clientInterceptor) startSpan(ctx context.Context, name, id string) (context.Context, trace.Span) {
 	ctx, span := c.tracing.tracer.Start(ctx, name, trace.WithSpanKind(trace.SpanKindClient), workflowAttribute(id))
 	injectSpan(interceptor.Header(ctx), span.SpanContext())
 	return ctx, span
 }
 
-// UpdateWorkflow implements interceptor.ClientOutboundInterceptor.
+// UpdateWorkflow sends an update within a client span.
 func (c *clientInterceptor) UpdateWorkflow(ctx context.Context, in *interceptor.ClientUpdateWorkflowInput) (client.WorkflowUpdateHandle, error) {
 	ctx, span := c.startSpan(ctx, "temporal update "+in.UpdateName, in.WorkflowID)
 	h, err := c.Next.UpdateWorkflow(ctx, in)
@@ -110,7 +111,7 @@ func (c *clientInterceptor) UpdateWorkflow(ctx context.Context, in *interceptor.
 	return h, err
 }
 
-// UpdateWithStartWorkflow implements interceptor.ClientOutboundInterceptor.
+// UpdateWithStartWorkflow starts and updates a workflow within a client span.
 func (c *clientInterceptor) UpdateWithStartWorkflow(
 	ctx context.Context, in *interceptor.ClientUpdateWithStartWorkflowInput,
 ) (client.WorkflowUpdateHandle, error) {
@@ -120,7 +121,7 @@ func (c *clientInterceptor) UpdateWithStartWorkflow(
 	return h, err
 }
 
-// ExecuteWorkflow implements interceptor.ClientOutboundInterceptor.
+// ExecuteWorkflow starts a workflow within a client span.
 func (c *clientInterceptor) ExecuteWorkflow(ctx context.Context, in *interceptor.ClientExecuteWorkflowInput) (client.WorkflowRun, error) {
 	ctx, span := c.startSpan(ctx, "temporal start "+in.WorkflowType, in.Options.ID)
 	r, err := c.Next.ExecuteWorkflow(ctx, in)
@@ -128,7 +129,7 @@ func (c *clientInterceptor) ExecuteWorkflow(ctx context.Context, in *interceptor
 	return r, err
 }
 
-// InterceptWorkflow implements interceptor.WorkerInterceptor.
+// InterceptWorkflow returns the interceptor that traces one workflow run.
 func (t *tracing) InterceptWorkflow(
 	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
 ) interceptor.WorkflowInboundInterceptor {
@@ -143,12 +144,12 @@ type workflowInterceptor struct {
 	handling []trace.SpanContext // the updates that are being handled, the last one last
 }
 
-// Init implements interceptor.WorkflowInboundInterceptor.
+// Init installs the outbound interceptor, which passes the current span to activities.
 func (i *workflowInterceptor) Init(out interceptor.WorkflowOutboundInterceptor) error {
 	return i.Next.Init(&outboundInterceptor{WorkflowOutboundInterceptorBase: interceptor.WorkflowOutboundInterceptorBase{Next: out}, run: i})
 }
 
-// ExecuteWorkflow implements interceptor.WorkflowInboundInterceptor.
+// ExecuteWorkflow runs the workflow. Unless it is replaying, it first notes the span of the caller that started it.
 func (i *workflowInterceptor) ExecuteWorkflow(ctx workflow.Context, in *interceptor.ExecuteWorkflowInput) (any, error) {
 	if !workflow.IsReplaying(ctx) {
 		i.started = extractSpan(interceptor.WorkflowHeader(ctx))
@@ -156,7 +157,7 @@ func (i *workflowInterceptor) ExecuteWorkflow(ctx workflow.Context, in *intercep
 	return i.Next.ExecuteWorkflow(ctx, in)
 }
 
-// ExecuteUpdate implements interceptor.WorkflowInboundInterceptor.
+// ExecuteUpdate handles an update within a child of the caller's span. During replay it starts no span.
 func (i *workflowInterceptor) ExecuteUpdate(ctx workflow.Context, in *interceptor.UpdateInput) (_ any, err error) {
 	if workflow.IsReplaying(ctx) {
 		return i.Next.ExecuteUpdate(ctx, in)
@@ -190,19 +191,19 @@ type outboundInterceptor struct {
 	run *workflowInterceptor
 }
 
-// ExecuteActivity implements interceptor.WorkflowOutboundInterceptor.
+// ExecuteActivity schedules an activity with the current span in its header.
 func (o *outboundInterceptor) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	o.run.propagateSpan(ctx)
 	return o.Next.ExecuteActivity(ctx, name, args...)
 }
 
-// ExecuteLocalActivity implements interceptor.WorkflowOutboundInterceptor.
+// ExecuteLocalActivity schedules a local activity with the current span in its header.
 func (o *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	o.run.propagateSpan(ctx)
 	return o.Next.ExecuteLocalActivity(ctx, name, args...)
 }
 
-// InterceptActivity implements interceptor.WorkerInterceptor.
+// InterceptActivity returns the interceptor that traces an activity.
 func (t *tracing) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
 	return &activityInterceptor{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, tracing: t}
 }
@@ -212,7 +213,7 @@ type activityInterceptor struct {
 	tracing *tracing
 }
 
-// ExecuteActivity implements interceptor.ActivityInboundInterceptor.
+// ExecuteActivity runs an activity within a child of the span in its header.
 func (a *activityInterceptor) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	info := activity.GetInfo(ctx)
 	ctx, span := a.tracing.tracer.Start(trace.ContextWithRemoteSpanContext(ctx, extractSpan(interceptor.Header(ctx))),

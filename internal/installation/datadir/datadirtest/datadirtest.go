@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Stopped returns the data folder of a stopped program, with a migrated database and its key.
+// Stopped creates a temporary data folder as a stopped program leaves it, with a migrated database and its key.
 func Stopped(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()

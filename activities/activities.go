@@ -58,8 +58,8 @@ type Activities struct {
 	Connections Connections
 }
 
-// Record appends events to a case. It is idempotent by case and sequence number, so Temporal may retry it. If earlier events are
-// missing, it returns missing when reserve says that the caller can resend them, and fails otherwise.
+// Record appends events to a case's event log. It is idempotent by case and sequence number, so Temporal may retry it. If the log
+// lacks earlier events, it returns missing = true when reserve says that the caller can resend them, and an error otherwise.
 func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event, reserve bool) (missing bool, err error) {
 	_, err = a.Recorder.Append(ctx, number, events)
 	if refusal, is := errors.AsType[*procedure.Error](err); is && reserve && refusal.Code == record.CodeGap {

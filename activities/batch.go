@@ -8,8 +8,8 @@ import (
 	"go.temporal.io/sdk/activity"
 )
 
-// BatchRunner applies a batch to its next n cases at most. It calls beat before each and stops if that returns false, leaving the rest
-// to another worker. more reports that cases remain; after is an optional delay before the next call.
+// BatchRunner applies a batch to its next n cases at most. It calls beat before each case and stops if beat returns false, leaving
+// the rest to another worker. more reports that cases remain; after is an optional delay before the next call.
 type BatchRunner interface {
 	RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error)
 }
@@ -41,7 +41,7 @@ const (
 // BatchRun is the result of RunBatch.
 type BatchRun struct {
 	More  bool          `json:"more"`
-	After time.Duration `json:"after,omitempty"` // to be waited before the next slice
+	After time.Duration `json:"after,omitempty"` // the delay before the next call of RunBatch
 }
 
 // RunBatch processes the next cases of a batch. Progress is in the database, so it is safe to retry.

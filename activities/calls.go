@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Caller makes one attempt to deliver a call. A *record.CallFailure says why it has not arrived; any other error is internal.
+// Caller makes one attempt to deliver a call to another system. A *record.CallFailure says why the call has not arrived; any
+// other error is internal.
 type Caller interface {
 	Call(ctx context.Context, c procedure.SystemCall) error
 }
@@ -31,8 +32,9 @@ const (
 	maxInterval      = time.Hour
 )
 
-// CallSystem delivers a call, and is retried by Temporal. It returns why a call that is not persistent has failed, or "" if it has arrived.
-// The receiver recognises repetitions by the call's id.
+// CallSystem makes one attempt to deliver a call to another system, and returns "" if it has arrived. A failed attempt returns an
+// error, so that Temporal retries it. A call that is not Persistent instead returns the reason as failure after a permanent
+// failure or quickAttempts attempts. The receiver recognises repetitions by the call's id.
 func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall) (failure string, err error) {
 	err = a.Caller.Call(ctx, c)
 	f, failed := errors.AsType[*record.CallFailure](err)

@@ -6,11 +6,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// CaseOpener files a case on behalf of a person, with the same checks as if that person filed it. It is idempotent. A child without a
-// number was refused.
+// CaseOpener files a child case on behalf of a person, with the same checks as if that person filed it. It is idempotent. If the
+// filing is refused, the returned Child has no case number.
 type CaseOpener interface {
 	OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error)
-	// RepeatAnswer gives an answer of a parent in a child too, and returns why that was refused.
+	// RepeatAnswer submits a parent case's answer to a child case too. It returns why the child refused it, or "".
 	RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error)
 }
 
@@ -21,7 +21,7 @@ type Family struct {
 	Winners func(ctx context.Context, child procedure.Child) (string, error)
 }
 
-// ChildWinners reads whom a child case has elected.
+// ChildWinners returns the names of the people whom a child case has elected, as one text.
 func (f *Family) ChildWinners(ctx context.Context, child procedure.Child) (string, error) {
 	return f.Winners(ctx, child)
 }
@@ -31,7 +31,7 @@ func (f *Family) OpenCase(ctx context.Context, o procedure.Opening) (procedure.C
 	return f.Opener.OpenCase(o.AsOf.Context(ctx), o)
 }
 
-// RepeatAnswer gives an answer of a parent in a child too. It is idempotent.
+// RepeatAnswer submits a parent case's answer to a child case too. It returns why the child refused it, or "". It is idempotent.
 func (f *Family) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return f.Opener.RepeatAnswer(r.AsOf.Context(ctx), r)
 }

@@ -15,7 +15,7 @@ type Housekeeping struct {
 	Engine    Engine
 	Leftovers Leftovers
 	Opinions  Opinions
-	// The reminders come from the modules of elections, purchases and polls; nil: the program lacks the module.
+	// These send the reminders of the modules of elections, purchases and polls. Each is nil if the program lacks its module.
 	TermReminders, ContractReminders, PollReminders func(context.Context) error
 	// Scheduled files the cases of definitions that start on a schedule; optional.
 	Scheduled func(context.Context) error
@@ -48,7 +48,7 @@ const (
 type Swept struct {
 	Done    int `json:"done"`
 	Refused int `json:"refused"`
-	Unknown int `json:"unknown"` // to be repeated by the next sweep
+	Unknown int `json:"unknown"` // commands without an outcome, which the next call resends
 }
 
 // RelayCommands resends stored commands whose outcome is unknown, with the same ids, until their cases accept or refuse them.
@@ -69,6 +69,8 @@ func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	return s, nil
 }
 
+// resendCommand sends one stored command again and counts the outcome in s. It marks the command as done or refused; a command
+// with an unknown outcome stays pending. Only errors of the store are returned.
 func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *Swept) error {
 	if err := r.Commands.TouchCommand(ctx, c.ID); err != nil {
 		return err
@@ -93,8 +95,8 @@ func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *S
 	return nil
 }
 
-// saveDraftOnRefusal returns the end of a command that was refused when it was resent. No request waits for the answer any more, so
-// after a conflict the user's opinion is saved as a draft here, as the request would have done.
+// saveDraftOnRefusal returns the final state to store for a resent command that was refused. After a conflict it also saves the
+// user's opinion as a draft, as the HTTP request would have done if it were still waiting.
 func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
 	end := record.Refused(refusal)
 	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasUserInput() {
@@ -112,7 +114,7 @@ func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command,
 	return end, nil
 }
 
-// FileScheduled files the cases whose day has come. It is idempotent.
+// FileScheduled files the cases of scheduled definitions (按期发起) whose day has come. It is idempotent.
 func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSet(ctx, r.Scheduled) }
 
 // RemindTerms reminds streets of committees whose terms end soon.

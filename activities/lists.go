@@ -19,12 +19,13 @@ type ListRequest struct {
 type ListNumber struct {
 	Version string   `json:"version"`
 	Base    string   `json:"base"`
-	Gone    []string `json:"gone,omitempty"` // those of the changed items that have left the list
-	// District is set if the list is not that of the case's district: a street that was alone has joined this one.
+	Gone    []string `json:"gone,omitempty"` // the numbers in ListRequest.Changed whose items have left the list
+	// District is the list's owner if that is not the case's district: a stand-alone street has joined this district since.
 	District string `json:"district,omitempty"`
 }
 
-// NumberList allocates the number of a new version of the list in force.
+// NumberList allocates the number of the next version of a district's list, once for each r.Key. It also reports which of the
+// items to be changed have left the list.
 func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumber, err error) {
 	owner, err := a.Lists.ListOwner(ctx, r.District)
 	if err != nil {
@@ -47,7 +48,7 @@ func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumbe
 	return n, err
 }
 
-// ItemRequest names one admitted item of the current list.
+// ItemRequest asks for the items that a case has added to a district's current list.
 type ItemRequest struct {
 	District string
 	Case     string

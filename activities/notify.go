@@ -26,8 +26,8 @@ type Outbox interface {
 // Notifier holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
 type Notifier struct {
 	Outbox   Outbox
-	Senders  map[notify.Channel]notify.Sender // of the channels that are set up
-	External notify.Sender                    // of the messages to people without an account
+	Senders  map[notify.Channel]notify.Sender // one for each configured channel
+	External notify.Sender                    // sends to people without an account
 	Now      func() time.Time                 // engine time
 	Clock    func() procedure.Clock
 	// PublicURL is the base of links in messages; if it is empty they have no link.
@@ -43,6 +43,7 @@ const (
 	destinationLimit = 2 * time.Minute
 )
 
+// newTick returns the current engine time and case time, with the external channels that have a sender.
 func (p *Notifier) newTick() notify.Tick {
 	now := p.Now()
 	t := notify.Tick{Engine: now, Case: p.Clock().Case(now)}
@@ -54,7 +55,7 @@ func (p *Notifier) newTick() notify.Tick {
 	return t
 }
 
-// FanOutMessages creates the deliveries of at most 500 messages.
+// FanOutMessages creates the deliveries, one for each recipient and channel, of at most 500 pending messages.
 func (p *Notifier) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
 	return p.Outbox.FanOut(ctx, p.newTick())
 }
@@ -67,7 +68,8 @@ type Posted struct {
 	More   bool `json:"more"` // there are more to be sent at once
 }
 
-// SendDeliveries sends at most 500 deliveries. Destinations are served concurrently, so one that does not answer delays no other.
+// SendDeliveries claims at most 500 due deliveries, sends them and stores their outcomes. Destinations are served concurrently,
+// so one that does not respond delays no other.
 func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	ctx, cancel := untilWorkerStops(ctx)
 	defer cancel()
@@ -138,6 +140,7 @@ func (p *Notifier) senderOf(d notify.Delivery) notify.Sender {
 	return p.Senders[d.Channel]
 }
 
+// newParcel converts a delivery into the input of a notify.Sender. A message to a resident gets no link.
 func (p *Notifier) newParcel(d notify.Delivery) notify.Parcel {
 	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At,
 		Link: p.linkOf(d), Choice: d.Choice, External: d.Message.External}

@@ -20,7 +20,7 @@ type PlanRequest struct {
 	Communities []string // unit codes concerned
 	Seat        procedure.Seat
 	Target      string // the one unit, for seats at AtTarget
-	// OfEach: every one of Communities is asked in a round of its own, and Target is one of them.
+	// OfEach is set if each of Communities is asked in a round of its own. Target is then the community of this round.
 	OfEach bool
 	// Person is the user who was asked by name, instead of the post.
 	Person *procedure.Holder
@@ -28,8 +28,8 @@ type PlanRequest struct {
 	Chosen     []procedure.Holder `json:",omitempty"`
 	EscalateTo procedure.Seat
 	RemindDays int
-	Now        time.Time // case time
-	Reckon     *DeadlineInput
+	Now        time.Time      // case time
+	Reckon     *DeadlineInput // the deadline to compute, or nil
 	// Running is the deadline of a clock that already runs: only its alarms are wanted.
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
@@ -72,7 +72,7 @@ type Plan struct {
 	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
 	Deadline  *calendar.Deadline          `json:"deadline,omitempty"` // without its ledger
 	Alarms    []procedure.Alarm           `json:"alarms,omitempty"`
-	// Merged: nobody is asked, because the target has merged with another community of the case, whose round serves for both.
+	// Merged is set if the round must not open: its community has merged with another of the case, whose round serves both.
 	Merged bool `json:"merged,omitempty"`
 }
 
@@ -114,6 +114,7 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	return p, nil
 }
 
+// planPeople fills in p's holders, which of them are vacant or recused, and the superiors to whom a late task is escalated.
 func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
 	day := calendar.DateOf(r.Now).String()
 	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
@@ -276,8 +277,9 @@ func isReminderHour(t time.Time) bool {
 	return since == morning || since == afternoon
 }
 
-// Spread adds up to a minute of jitter, derived from the case number, to reminders, so that users do not wait behind thousands of cases that are due
-// on one morning. The red card is not moved: it is the deadline itself. No alarm fires earlier, and their order is kept.
+// Spread delays the reminders of a case by up to a minute, derived from its number, so that users do not wait behind thousands of
+// cases that are due on one morning. It changes ladder in place and returns it. The red card is not moved: it is the deadline
+// itself. The alarms keep their order.
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(number)) // it cannot fail

@@ -54,7 +54,8 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 	return errs
 }
 
-// lastAnswer returns the robot's last final response: why it refused the message, or "" if it accepted it. known is false without one.
+// lastRobotResponse returns a chat robot's last final response among the results of sending: why it refused the message, or "" if
+// it accepted it. known is false if every result is a temporary error.
 func lastAnswer(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
 		if err == nil {

@@ -12,7 +12,7 @@ type Sweeper interface {
 	Run(ctx context.Context) error
 }
 
-// Seater reassigns open tasks to match today's posts and parties.
+// Seater reassigns open tasks after posts were filled or vacated, or their holders became parties to a case.
 type Seater interface {
 	Reseat(ctx context.Context) error
 }

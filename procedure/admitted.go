@@ -22,9 +22,9 @@ type Admissions interface {
 	Merges
 }
 
-// UnboundCommunities finds the admitted items that text matches on a day, and returns by item number which of the given
-// communities each item does not bind. An item that binds them all is absent. The successor of a merged community is bound in its
-// place.
+// UnboundCommunities finds the admitted list items that text matches on a day. It returns, by item number, those of the given
+// communities for which the item was not admitted. An item that was admitted for all of them is absent. An admission for a
+// merged community applies to its successor.
 func (l List) UnboundCommunities(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
 	uncovered := map[string][]string{}
 	for _, hit := range rules.Match(l.ItemsOn(day), text) {

@@ -2,8 +2,8 @@ package procedure
 
 import "slices"
 
-// Amendment says when a stage that changes an established fact can be opened, and by whom. The stage's Writes and Asks are the facts it
-// changes. Such a stage Corrects, is Optional and Binding, and has AmendmentOptions.
+// Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes and Asks are
+// the fields that it changes. Such a stage has Corrects, Optional and Binding set, and offers AmendmentOptions.
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open.
 	During []string
@@ -35,12 +35,12 @@ type Amending struct {
 	Title string `json:"title"`
 }
 
-// Amendments returns the stages that are opened on demand.
+// Amendments returns the procedure's amendment stages (变更), which are opened on demand and not in the order of stages.
 func (p Procedure) Amendments() []Stage {
 	return slices.DeleteFunc(slices.Clone(p.Stages), func(s Stage) bool { return s.Amends == nil })
 }
 
-// Decider returns the seat that decides an amendment in a case with these figures.
+// Decider returns the seat that decides the amendment s in a case with these figures of the rule pack. s.Amends must be set.
 func (s Stage) Decider(figures map[string]int64) Seat {
 	if value, pinned := figures[s.Amends.Figure]; pinned {
 		if seat, known := s.Amends.Deciders[value]; known {
@@ -50,18 +50,19 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// IsPossible reports whether the amendment can be made in a state while these stages and waits are open.
+// IsPossible reports whether the amendment can be made in a case with this state. open names the case's open stages and waits.
 func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
 	during := slices.ContainsFunc(a.During, isOpen) || state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen)
 	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
+// errClosed returns the refusal for an amendment that cannot be made at this point of the case.
 func (a Amendment) errClosed() *Error {
 	return Errorf(Conflict, "amend.closed", "%s", FullStop(a.Closed))
 }
 
-// NoAmendment refuses an amendment that the procedure does not have.
+// NoAmendment returns the refusal for an amendment that the procedure does not have.
 func NoAmendment(p Procedure) *Error {
 	return Errorf(Invalid, "amend.unknown", "「%s」没有这项变更。", p.Name)
 }
@@ -71,6 +72,7 @@ func NotDecider(s Stage, seat Seat) *Error {
 	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, seat.Role.Title())
 }
 
+// checkAmend refuses to open an amendment that is unknown, already open, not possible now, or not for the actor to decide.
 func (d Snapshot) checkAmend(c Command) *Error {
 	s, _ := d.Of.Stage(c.Stage)
 	if s.Amends == nil {
@@ -99,18 +101,20 @@ func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
+// isDecidersAgent reports whether by is a purchase agent who may open the amendment: see Amendment.ByAgent.
 func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 	return a.ByAgent && by.Role == PurchaseAgent && slices.ContainsFunc(d.Tasks, func(t TaskSnapshot) bool {
 		return t.Live && t.Added == "" && t.Holder.IsHeldBy(by) && slices.Contains(a.During, t.Stage.Name)
 	})
 }
 
-// NoSignerAfter refuses to add a signer after an answer that takes effect when it is given.
+// NoSignerAfter returns the refusal to add a signer after the holder (后加签) at a stage whose answer takes effect at once.
 func NoSignerAfter(s Stage) *Error {
 	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", s.Title)
 }
 
-// checkAmendmentTask applies the additional rules for a command on the task of an amendment.
+// checkAmendmentTask refuses, on the task of an amendment, a signer after the holder, and the amendment itself once it is no
+// longer possible. It returns nil for any other task.
 func (d Snapshot) checkAmendmentTask(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {

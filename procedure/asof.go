@@ -14,7 +14,7 @@ type AsOf struct {
 
 type asOfKey struct{}
 
-// Context makes every read of the case's form return this version.
+// Context returns a context in which every read of the case's form returns this version.
 func (a AsOf) Context(ctx context.Context) context.Context {
 	if a.Command == "" {
 		return ctx

@@ -38,7 +38,8 @@ type violation struct {
 	value any // a text or a number; nil for a list
 }
 
-// findViolations checks a value recursively. path is its path in the form (parts.0.day), name that in the layout (parts.day).
+// findViolations returns the parts of a value that break the bounds of its field f, recursively. path is the value's path in the
+// form (parts.0.day), and name its key in the layout's widgets (parts.day).
 func findViolations(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
 	refuse := func(code string, why error) {
 		if why == nil || len(found) > 0 { // report only the first error of a value

@@ -38,7 +38,7 @@ type Awaited struct {
 	Fields  []AwaitedValue `json:"fields,omitempty"`
 }
 
-// Accepts reports whether a stage has every answer and field of another description.
+// Accepts reports whether a has every answer and field that other has, so that a system which was told other can answer a.
 func (a Awaited) Accepts(other Awaited) bool {
 	lacks := func(in []AwaitedValue) func(AwaitedValue) bool {
 		return func(v AwaitedValue) bool {
@@ -61,7 +61,7 @@ type Called struct {
 	Round      int      `json:"round"`
 	Title      string   `json:"title"`
 	Connection string   `json:"connection"`
-	Fields     []string `json:"fields,omitempty"` // their titles
+	Fields     []string `json:"fields,omitempty"` // the titles of the fields that were sent
 	Failure    string   `json:"failure,omitempty"`
 }
 

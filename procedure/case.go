@@ -20,7 +20,7 @@ type Filing struct {
 	PackDigest string           `json:"pack_digest"`
 	Figures    map[string]int64 `json:"figures"`           // pinned: a change of law never changes a running case
 	Sources    rules.Sources    `json:"sources,omitempty"` // pinned too: the provincial and district rules among them
-	Facts      json.RawMessage  `json:"facts"`             // the kind's own facts
+	Facts      json.RawMessage  `json:"facts"`             // what the workflow needs of the form, in a type of the procedure
 	Clock      Clock            `json:"clock"`
 	Command    string           `json:"command"`          // id of the command that started it
 	Parent     *Parent          `json:"parent,omitempty"` // the case that opened it
@@ -58,14 +58,14 @@ type Resume struct {
 	Rounds     map[string]int     `json:"rounds"`
 	Seen       map[string]Receipt `json:"seen"` // recently applied commands: Temporal deduplicates update ids only within a run
 	Copies     []UnreadCopy       `json:"copies,omitempty"`
-	Executing  []string           `json:"executing"`
+	Executing  []string           `json:"executing"` // the units that carry out the work
 	Complaints []string           `json:"complaints,omitempty"`
-	Suspended  *time.Time         `json:"suspended,omitempty"` // by an order that came while the run ended
+	Suspended  *time.Time         `json:"suspended,omitempty"` // when an operator suspended the case, if it is suspended
 	Period     int                `json:"period"`              // the next period of the execution, from 1
-	Published  int                `json:"published"`           // list versions so far
+	Published  int                `json:"published"`           // how many list versions the case has published
 	Children   []Child            `json:"children,omitempty"`  // cases that it has opened
 	Open       json.RawMessage    `json:"open,omitempty"`      // the rounds that are open, in the format of package workflows
-	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only Seq stands beside it.
+	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only Seq is set with it.
 	Flow []byte `json:"flow,omitempty"`
 }
 
@@ -97,7 +97,7 @@ func (k Clock) Case(engine time.Time) time.Time {
 	return k.At.Add(engine.Sub(k.Since) * time.Duration(max(k.Speed, 1)))
 }
 
-// Sleep converts a duration of case time to engine time, rounded up so that no timer fires early.
+// Sleep converts a duration of case time to engine time, rounded up so that no timer fires early. It does not block.
 func (k Clock) Sleep(d time.Duration) time.Duration {
 	s := time.Duration(max(k.Speed, 1))
 	return (min(d, math.MaxInt64-s) + s - 1) / s // a wait of centuries is the longest Duration
@@ -226,7 +226,7 @@ func (s CaseState) Open() bool { return s == Running || s == Executing }
 type Outcome struct {
 	State  CaseState `json:"state"`
 	Result string    `json:"result"` // one Chinese sentence
-	// Asks is what this case demands of the case it is about, as an answer of that case's procedure: 重新采购; empty: nothing.
+	// Asks is what this case demands of its parent, such as 重新采购, as an answer of the parent's procedure; empty: nothing.
 	Asks Answer `json:"asks,omitempty"`
 	// Vote is the result of a vote or an election, for the parent case if that is defined as data.
 	Vote *VoteResult `json:"vote,omitempty"`

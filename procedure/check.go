@@ -46,7 +46,7 @@ func (f *Findings) Add(level Weight, code, field, format string, args ...any) {
 	*f = append(*f, Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
 }
 
-// Block adds a finding that keeps the form from being sent.
+// Block adds a finding that prevents the form from being submitted.
 func (f *Findings) Block(code, field, format string, args ...any) {
 	f.Add(Block, code, field, format, args...)
 }
@@ -82,7 +82,7 @@ func (f *Findings) Fine(code, field, format string, args ...any) {
 	f.Add(Fine, code, field, format, args...)
 }
 
-// RequireText blocks a blank text, and one of more than limit characters. name is what the message calls the field.
+// RequireText adds a blocking finding if text is blank or has more than limit characters. name is the field's title.
 func (f *Findings) RequireText(field, name, text string, limit int) {
 	if strings.TrimSpace(text) == "" || utf8.RuneCountInString(text) > limit {
 		f.Block("form.required", field, "请填写%s，最多 %d 字", name, limit)

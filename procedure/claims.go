@@ -46,7 +46,8 @@ type declaredClaims struct {
 	taken  bool
 }
 
-// WithClaims runs attempt, which checks a request and stores it, until it does not fail with CodeConcurrent.
+// WithClaims runs attempt, which checks a request and stores it, with a context that collects the claims it declares. It repeats
+// attempt while that fails with CodeConcurrent, at most maxAttempts times.
 func WithClaims[T any](ctx context.Context, r ClaimReader, attempt func(context.Context) (T, error)) (T, error) {
 	for n := 1; ; n++ {
 		result, err := attempt(context.WithValue(ctx, claimsKey{}, &declaredClaims{reader: r}))
@@ -56,8 +57,9 @@ func WithClaims[T any](ctx context.Context, r ClaimReader, attempt func(context.
 	}
 }
 
-// DeclareClaim declares a claim for the current request. Call it before reading what the rule depends on. Outside WithClaims, where
-// nothing is going to be stored, it does nothing.
+// DeclareClaim notes the current version of a claim, so that storing the request fails with CodeConcurrent if another request is
+// stored under the same subject first. Call it before reading the cases that a rule depends on. Outside WithClaims, where nothing
+// is going to be stored, it does nothing.
 func DeclareClaim(ctx context.Context, subject string) error {
 	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
 	if declared == nil || declared.taken || slices.ContainsFunc(declared.claims, func(c Claim) bool { return c.Subject == subject }) {
@@ -71,7 +73,8 @@ func DeclareClaim(ctx context.Context, subject string) error {
 	return nil
 }
 
-// TakeClaims returns the declared claims for the transaction that stores the request. Later writes of the same attempt get none.
+// TakeClaims returns the claims declared in ctx, for the transaction that stores the request. Later calls in the same attempt
+// return nil.
 func TakeClaims(ctx context.Context) []Claim {
 	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
 	if declared == nil || declared.taken {
@@ -81,7 +84,7 @@ func TakeClaims(ctx context.Context) []Claim {
 	return declared.claims
 }
 
-// ClaimUnit declares a claim on the cases of a kind that concern a unit.
+// ClaimUnit calls DeclareClaim for the cases of one kind that concern a unit, so that concurrent filings of them are ordered.
 func ClaimUnit(ctx context.Context, kind Kind, unit string) error {
 	return DeclareClaim(ctx, string(kind)+"/"+unit)
 }

@@ -64,28 +64,28 @@ type Command struct {
 	Case     string     `json:"case"`
 	Action   Action     `json:"action"`
 	Task     string     `json:"task,omitempty"`
-	Stage    string     `json:"stage,omitempty"` // of an amendment
+	Stage    string     `json:"stage,omitempty"` // the amendment to open, with ActAmend
 	Actor    Actor      `json:"actor"`
 	Answer   Answer     `json:"answer,omitempty"`
 	ReturnTo string     `json:"return_to,omitempty"` // stage name
 	Mode     ReturnMode `json:"mode,omitempty"`
-	Target   *Holder    `json:"target,omitempty"`  // transfer, delegate, add signer, copy, and an answer that names somebody
-	Level    Level      `json:"level,omitempty"`   // of the unit that an answer assigns the case to
+	Target   *Holder    `json:"target,omitempty"`  // the new holder, helper, signer, recipient of a copy or assignee
+	Level    Level      `json:"level,omitempty"`   // the level of Target's unit, if an answer assigns the case to it
 	Removed  string     `json:"removed,omitempty"` // task id of the signer to remove
 	Leaver   string     `json:"leaver,omitempty"`  // the departed user whose task an administrator transfers (交接)
-	Days     int        `json:"days,omitempty"`    // of an extension, in the unit of the clock's period
+	Days     int        `json:"days,omitempty"`    // the length of an extension, in the clock's unit, or of a display
 	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
-	Notice   *Posted    `json:"notice,omitempty"`  // to be published again, or objected to; what it says is public
-	Amended  *Amended   `json:"amended,omitempty"` // of an answer that corrects the application
+	Notice   *Posted    `json:"notice,omitempty"`  // the notice to publish again or object to; its text is public
+	Amended  *Amended   `json:"amended,omitempty"` // set if the answer corrects the application
 	At       time.Time  `json:"at"`                // case time at which the API accepted it
 	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
 
-	Objections []int `json:"objections,omitempty"` // of ActReply: their numbers
+	Objections []int `json:"objections,omitempty"` // the numbers of the objections that ActReply answers
 
-	AlsoTo []Holder     `json:"also_to,omitempty"` // of an answer that names several people: those beside Target
-	Others []string     `json:"others,omitempty"`  // of ActUrge: more tasks whose holders are reminded
-	Join   string       `json:"join,omitempty"`    // of an answer that joins the case to another: its number
-	Seats  []Assignment `json:"seats,omitempty"`   // of ActReseat: the holder's current state, or the units that now have the missing post
+	AlsoTo []Holder     `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
+	Others []string     `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds
+	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
+	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: the holder's current state, or the units that now have the missing post
 
 	Migrating *Migrating `json:"migrating,omitempty"`
 }
@@ -94,12 +94,12 @@ type Command struct {
 // records the answer.
 type Amended struct {
 	Title string          `json:"title"`
-	Facts json.RawMessage `json:"facts"` // the kind's own, as in Filing
+	Facts json.RawMessage `json:"facts"` // see Filing.Facts
 	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a change made since.
 	Base int64 `json:"base,omitempty"`
 	// Filled is set if the answer only filled in the fields that its stage asks for, which is not a correction.
 	Filled bool `json:"filled,omitempty"`
-	// KeptFrom is that of the revised application: see Filing.KeptFrom.
+	// KeptFrom is the community that the revised application complains about: see Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
 	Urgency  Urgency `json:"urgency,omitempty"` // of the revised application
 	// Part is what an answer on a lane has changed. It is merged into the current form, so it outdates no other answer.
@@ -155,8 +155,8 @@ func IsAnnouncedClock(clock string) bool {
 	return IsReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }
 
-// IsReservedClock reports whether the name of an announced clock may not be used by definitions. The set never grows: stored definitions must stay
-// valid.
+// IsReservedClock reports whether a clock's name is reserved for announced clocks, so that definitions may not use it. The set
+// never grows: stored definitions must stay valid.
 func IsReservedClock(clock string) bool {
 	switch clock {
 	case "display", "roll", "notice", "opinions", "voting":

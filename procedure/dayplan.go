@@ -48,11 +48,11 @@ type DayStep struct {
 type Planning struct {
 	Calendar *calendar.Calendar
 	Filed    Filing
-	Form     []byte // as it is in force
+	Form     []byte // the case's current form
 	Events   []Event
 	// Done maps the names of stages to the days on which they ended, and the empty name to the filing day.
 	Done map[string]calendar.Date
-	// Other is a day to try in the place of the form's; zero: none.
+	// Other is a day to plan from in place of the day in the form; zero: none.
 	Other calendar.Date
 	Today calendar.Date
 }

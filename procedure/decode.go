@@ -35,7 +35,8 @@ func Decode[T any](raw []byte) (T, error) {
 
 var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
-// hasExactNames reports whether every key in v has the case that type t declares. encoding/json accepts Title for title.
+// hasExactNames reports whether every key in v is spelt with the letter case that type t declares. encoding/json accepts Title
+// for title.
 func hasExactNames(v any, t reflect.Type) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

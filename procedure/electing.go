@@ -11,7 +11,7 @@ import (
 // Elections is the board of a procedure that elects people: see Procedure.Board.
 const Elections = "elections"
 
-// Counted is the payload of BallotCounted: a ballot's result, in numbers. The recorder adds the result with its names.
+// Counted is the payload of BallotCounted: a ballot's result, in numbers. The recorder adds the candidates' names.
 type Counted struct {
 	Ballot   int                 `json:"ballot"` // from 1
 	State    rules.ElectionState `json:"state"`
@@ -24,7 +24,7 @@ type Counted struct {
 	Sitting  int64               `json:"sitting"` // members of the committee, including those of earlier ballots
 	// Short is set if the next ballot has too few candidates for an office.
 	Short bool `json:"short,omitempty"`
-	// Recall: the vote was on a recall. Seats counts the members voted on, Filled those recalled.
+	// Recall is set if the vote was on a recall (罢免). Seats counts the members voted on, Filled those recalled.
 	Recall bool `json:"recall,omitempty"`
 }
 

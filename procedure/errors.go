@@ -35,8 +35,8 @@ const (
 
 func (e *Error) Error() string { return e.Code + ": " + e.Message }
 
-// FullStop ends a text with a full stop unless it ends as a sentence already. Texts that are also items of a list or parts of a
-// sentence are written without one.
+// FullStop returns text with a Chinese full stop appended, unless it is empty or ends as a sentence already. Texts that are also
+// items of a list or parts of a sentence are written without one.
 func FullStop(text string) string {
 	if text == "" || strings.HasSuffix(text, "。") || strings.HasSuffix(text, "？") || strings.HasSuffix(text, "！") {
 		return text
@@ -57,7 +57,7 @@ func Conflictf(code, format string, args ...any) *Error {
 	return Errorf(Conflict, code, format, args...)
 }
 
-// ErrNotFound refuses a request for something that does not exist or that the caller may not see.
+// ErrNotFound is the refusal for something that does not exist or that the caller may not see.
 var ErrNotFound = Errorf(NotFound, "not_found", "未找到所请求的内容，或您无权查看。")
 
 // AsError returns the Error in err's chain, or nil for an internal error. A calendar error becomes an Invalid one.

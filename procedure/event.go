@@ -87,11 +87,11 @@ type Event struct {
 type Inputs struct {
 	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are not needed any more.
 	Checkpoint *Filing `json:"checkpoint,omitempty"`
-	// Moves are the inputs in their order, in the format of package workflows.
+	// Moves are the inputs in their order: a JSON list of workflows.Move.
 	Moves json.RawMessage `json:"moves"`
 }
 
-// Sum returns the hash of an event: SHA-256 of its canonical JSON with Hash left out, in hex.
+// Sum returns the hash of an event: SHA-256 of its canonical JSON without Hash and Inputs, in hex.
 func (e Event) Sum() string {
 	e.Hash = ""
 	e.Inputs = nil
@@ -140,7 +140,7 @@ type Closed struct {
 
 // Copied is the payload of CaseCopied.
 type Copied struct {
-	Copy string `json:"copy"` // id, for 已阅
+	Copy string `json:"copy"` // the copy's id, by which it is marked as read (已阅)
 	To   Holder `json:"to"`
 	Why  string `json:"why"`
 }
@@ -198,7 +198,7 @@ type Opened struct {
 	Day         string     `json:"day,omitempty"` // the civil day of the deadline
 	Provisional bool       `json:"provisional,omitempty"`
 	Sign        Sign       `json:"sign,omitempty"`
-	Added       string     `json:"added,omitempty"`  // before, after, helper: why an extra task exists
+	Added       string     `json:"added,omitempty"`  // before or after, for the task of an added signer (加签)
 	Parent      string     `json:"parent,omitempty"` // the task it was added to
 	Options     []Option   `json:"options"`
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
@@ -215,7 +215,7 @@ type Opened struct {
 type Tasked struct {
 	Task    string `json:"task"`
 	Text    string `json:"text,omitempty"`
-	Recused bool   `json:"recused,omitempty"` // of TaskUnmanned: the post is held, but only by recused people
+	Recused bool   `json:"recused,omitempty"` // with TaskUnmanned: the post is held, but only by recused people
 }
 
 // Rung is a level of reminder or escalation.
@@ -257,7 +257,7 @@ type Moved struct {
 	How      Action   `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
 	Holder   Holder   `json:"holder"`
 	Seat     *Holder  `json:"seat,omitempty"`     // the post that the task belongs to, if it differs from Holder
-	Recused  *Recused `json:"recused,omitempty"`  // of a reseat; nil: the post can act now
+	Recused  *Recused `json:"recused,omitempty"`  // with a reseat: the recusal that moved the task; nil: the post can act now
 	Deadline *Redated `json:"deadline,omitempty"` // the new holder's own deadline, if the stage's has passed
 	Late     bool     `json:"late,omitempty"`     // the former holder was late
 }
@@ -300,7 +300,7 @@ type Amends struct {
 	Version int    `json:"version"` // from 2: the first is the filing
 	Title   string `json:"title"`
 	Filled  bool   `json:"filled,omitempty"` // the stage only filled in its own fields; not a correction
-	// KeptFrom: the case has turned out to be a complaint about this community. See Filing.KeptFrom.
+	// KeptFrom is set if the case has turned out to be a complaint about this community. See Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
 	Urgency  Urgency `json:"urgency,omitempty"` // see Filing.Urgency
 	// Community is the one that the case concerns from now on, if a revision has changed it.
@@ -345,13 +345,13 @@ const WhySilent = "逾期未反馈"
 // Waiting is the payload of WaitOpened and WaitClosed: what the case waits for, on whom, and until when.
 type Waiting struct {
 	Wait    string     `json:"wait"`
-	What    string     `json:"what,omitempty"`    // code of what it is for
-	For     string     `json:"for"`               // 执行期届满
-	Court   string     `json:"court"`             // whom the case waits for: Time, or a body
+	What    string     `json:"what,omitempty"`    // the code of what the case waits for
+	For     string     `json:"for"`               // the same in words: 执行期届满
+	Court   string     `json:"court"`             // who must act next: the name of a body, or Time
 	Outside bool       `json:"outside,omitempty"` // no official can shorten it (time, or voters), so it is not a delay
 	Until   *time.Time `json:"until,omitempty"`
 	Basis   Basis      `json:"basis"`
-	Segment string     `json:"segment,omitempty"` // part of the stage bar that it is; empty: that of the last stage
+	Segment string     `json:"segment,omitempty"` // its segment of the stage bar; empty: the last stage's segment
 
 	Begins bool `json:"-"` // pages name the day that begins at Until: see Procedure.Beginnings
 }
@@ -366,7 +366,7 @@ type Posted struct {
 	Text       string    `json:"text"`
 	From       time.Time `json:"from"`
 	Signed     string    `json:"signed,omitempty"`     // who publishes it; empty: the district
-	Version    string    `json:"version,omitempty"`    // of the district's list that it announces
+	Version    string    `json:"version,omitempty"`    // the version of the district's list that it announces
 	District   string    `json:"district,omitempty"`   // whose list that is; empty: the district in which the case was filed
 	Until      string    `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
@@ -422,7 +422,7 @@ type ListItem struct {
 	Keywords   []string `json:"keywords,omitempty"`
 	ValidUntil string   `json:"valid_until,omitempty"` // civil day
 	Case       string   `json:"case,omitempty"`        // the case that admitted it
-	// Start, Conditions and Communities are those of an admission: from which civil day, on what terms, and which communities by name.
+	// An admitted item also has the civil day on which the work starts, its conditions, and the names of its communities.
 	Start       string   `json:"start,omitempty"`
 	Conditions  string   `json:"conditions,omitempty"`
 	Communities []string `json:"communities,omitempty"`

@@ -76,6 +76,7 @@ func actorPrefix(e Event) string {
 	return e.Actor.Title() + " "
 }
 
+// isAutomatic reports whether the system itself caused an event: its clock, its schedule or the workflow.
 func isAutomatic(e Event) bool {
 	return e.Actor == SystemClock || e.Actor == SystemSchedule || e.Actor == SystemEngine
 }

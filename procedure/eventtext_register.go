@@ -2,7 +2,8 @@ package procedure
 
 import "encoding/json"
 
-// describeRegisterEntry says which register row a case has written. The row's name is in the event's Fields.
+// describeRegisterEntry returns the event log's sentence for a register row that a case has written. The row's name is in the
+// event's Fields.
 func describeRegisterEntry(e Event, p Registered) string {
 	text := "记入台账「" + p.Register + "」"
 	var values map[string]json.RawMessage

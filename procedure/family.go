@@ -35,12 +35,12 @@ type Opening struct {
 type Child struct {
 	Key     string   `json:"key"`
 	Kind    Kind     `json:"kind"`
-	Name    string   `json:"name"`              // of its procedure
+	Name    string   `json:"name"`              // the name of its procedure
 	Case    string   `json:"case,omitempty"`    // its number; empty: it was refused
 	Refused string   `json:"refused,omitempty"` // why it could not be opened
 	Ends    bool     `json:"ends,omitempty"`    // it ends with its parent if the parent ends early
 	After   string   `json:"after,omitempty"`   // the key of the sibling that precedes it
-	Segment string   `json:"segment,omitempty"` // of the parent's stage bar, while it waits for this one
+	Segment string   `json:"segment,omitempty"` // the parent's segment of the stage bar while it waits for this child
 	Outcome *Outcome `json:"outcome,omitempty"` // once it has ended
 	Holds   bool     `json:"holds,omitempty"`   // its parent is on hold until it has ended, or releases the parent
 }
@@ -65,8 +65,8 @@ type FamilyNews struct {
 	Joins   *Joining `json:"joins,omitempty"`
 }
 
-// Joining links a case that was filed about another one (质疑) to that case. It is sent when the case starts, and again when the
-// other case no longer has to wait for it.
+// Joining links a case that was filed about another case, such as a 质疑, to that case as its child. It is sent when the child
+// starts, and again when the parent no longer has to wait for it.
 type Joining struct {
 	Child
 	By Actor `json:"by"`
@@ -77,9 +77,9 @@ func (n FamilyNews) TerminationOutcome() Outcome {
 	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
 }
 
-// Repetition is a request to give an answer of a parent in one of its children too, with the same opinion and files.
+// Repetition is a request to submit a parent case's answer to one of its children too, with the same opinion and attachments.
 type Repetition struct {
-	ID    string `json:"id"`    // of the child's command
+	ID    string `json:"id"`    // the id of the command that is sent to the child
 	Child string `json:"child"` // its number
 	Stage string `json:"stage"`
 	By    Actor  `json:"by"`    // in whose name: that person must hold the child's task

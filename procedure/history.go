@@ -7,20 +7,21 @@ import (
 	"slices"
 )
 
-// History is the part of a case's state that every procedure folds alike. A procedure's State embeds it. All lists are in the order of the
-// record, and hold only what the given events show: the writer of a notice gets only some types of events.
+// History is the part of a case's state that every procedure computes from events in the same way. A procedure's State embeds it.
+// All lists are in the order of the event log, and hold only what the given events show: Intake.WriteNotice gets only some types
+// of events.
 type History struct {
 	// Pinned is the filing, which has the rules that the case runs on. It is zero if the first event is not among the events.
 	Pinned Filing
 	// Last is the latest event. Its Form is the form in force.
 	Last     Moment
 	Entries  []StageEntry
-	Exits    []StageExit // only those with an answer
+	Exits    []StageExit // only the stages that ended with an answer
 	Tasks    []OpenedTask
 	Answers  []TaskAnswer
 	Notices  []PostedNotice
-	Children []ChildNews // as they were opened
-	Outcomes []ChildNews // of the children that have ended
+	Children []ChildNews // the ChildOpened events
+	Outcomes []ChildNews // the ChildEnded events
 	Closing  *Closing    // nil: the case has not ended
 
 	open map[string]bool // by stage
@@ -134,6 +135,7 @@ func decodeAs[P any](e Event) (payload P, err error) {
 	return payload, err
 }
 
+// add appends an event with its decoded payload to the matching list, updates the open stages, and makes it h.Last.
 func (h *History) add(m Moment, payload any) {
 	if h.open == nil {
 		h.open = map[string]bool{}
@@ -196,7 +198,8 @@ func (h History) LastAnswer(stage string) (TaskAnswer, bool) {
 	return TaskAnswer{}, false
 }
 
-// LastOpinion returns the opinion of the last answer that is one of a stage's own. Advice of added signers is not.
+// LastOpinion returns the opinion written with the last answer to a stage, or "". It skips answers that the stage does not offer,
+// such as the advice of added signers.
 func (h History) LastOpinion(stage Stage) string {
 	for _, a := range slices.Backward(h.Answers) {
 		if _, own := stage.Option(a.Answer); own && a.Stage == stage.Name {

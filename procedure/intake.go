@@ -33,7 +33,7 @@ type Intake struct {
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
 	// letter. Each has the reason and what to do instead.
 	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
-	// Recheck tells the holder of an open stage what has changed outside the case since its application was checked. A blocking finding
+	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A blocking finding
 	// refuses the answer Agree.
 	Recheck func(ctx context.Context, number, stage string) (Findings, error)
 	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a change of one, and derive
@@ -44,8 +44,8 @@ type Intake struct {
 
 	// Notices.
 
-	// Announce previews the notices that an answer to a stage publishes, in order and in the workflow's words, from the facts after that
-	// answer.
+	// Announce returns a preview of the notices that an answer to a stage publishes, in order and in the workflow's words. facts
+	// are the case's facts after that answer.
 	Announce func(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
 	// WriteNotice returns the part of a notice that names people, and its facts. The recorder adds them to the event. before are the
 	// earlier events in their order: the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it
@@ -56,7 +56,7 @@ type Intake struct {
 
 	// The district's list (清单).
 
-	// Publishes previews how a case will change the list.
+	// Publishes returns a preview of how a case will change the list.
 	Publishes func(ctx context.Context, number string) (ListPreview, error)
 	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil if there is nothing
 	// to add to the workflow's. names resolves unit codes. ListNotice, which is set with it, words the entry for the list's notice.
@@ -77,7 +77,7 @@ type Intake struct {
 
 	// PlanDays computes the schedule of a case whose dates all follow from one day.
 	PlanDays func(Planning) (DayPlan, error)
-	// Suppose gives a forecast the facts that a stage establishes when all goes well, where the workflow branches on them.
+	// Suppose returns the facts that a forecast assumes for a stage when all goes well, where the workflow branches on them.
 	Suppose func(Supposing) (Supposed, error)
 }
 
@@ -91,7 +91,7 @@ type Filer struct {
 	// and its lead time counts from the filing day.
 	Case  string
 	Filed time.Time
-	Stage string // at which it is corrected
+	Stage string // the stage at which the application is corrected
 	// Opened is when the case came to that stage; rounds that follow each other directly count as one. Zero: not known.
 	Opened time.Time
 }
@@ -176,8 +176,8 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Sources: pack.Local, Facts: raw}, nil
 }
 
-// Period returns the length of a span by the rules that Under has applied, or else by the embedded pack. known is false if the
-// pack has no such figure, or the length depends on the case.
+// Period returns the length of a span: from p.Figures, which Under sets, or else from the embedded rule pack. known is false if
+// the pack has no such figure, or the length depends on the case.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	n, applied := p.Figures[span.Figure]
 	if !applied && p.Pack != "" {

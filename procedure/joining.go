@@ -27,12 +27,12 @@ type JoinNews struct {
 // JoinChange is what a JoinNews reports.
 type JoinChange string
 
-// The first two go to the lead case, the others come from it.
+// JoinAdded and JoinRemoved go to the lead case. The others go from it to the joined cases.
 const (
 	JoinAdded     JoinChange = "added"
 	JoinRemoved   JoinChange = "removed"
 	JoinCompleted JoinChange = "completed"
-	JoinReleased  JoinChange = "released" // it was revised, or has ended without being completed
+	JoinReleased  JoinChange = "released" // the lead case was revised, or has ended without being completed
 )
 
 func describeJoin(e Event, p Joined) string {
@@ -49,7 +49,7 @@ func describeJoin(e Event, p Joined) string {
 	return "本件并入 " + p.Into + "，一并办理。"
 }
 
-// Revises reports whether a stage takes the form with one of its answers only.
+// Revises reports whether the stage has an answer that revises the form (更正). Its other answers come without the form.
 func (s Stage) Revises() bool {
 	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.Revises })
 }

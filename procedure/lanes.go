@@ -26,15 +26,17 @@ type Set struct {
 	Period string `json:"period,omitempty"`
 }
 
-// Covers reports whether a set selects another.
+// Covers reports whether s selects the rows of o: its unit and its period are each empty or equal to o's.
 func (s Set) Covers(o Set) bool {
 	return (s.Unit == "" || s.Unit == o.Unit) && (s.Period == "" || s.Period == o.Period)
 }
 
-// Scope names the lists that give a stage one set of fields for each unit, and for each period. The zero value has neither.
+// Scope names the enclosing lines of a definition that repeat a stage's fields: the `each` line that gives it one set of fields
+// for each unit, and the `every` line that gives it one for each period. The zero value has neither.
 type Scope struct{ Units, Periods string }
 
-// SharedSet returns the part of set that also applies to scope other: the unit and period of the lists that both share.
+// SharedSet returns set with its unit only if both scopes have the same `each` line, and with its period only if both have the
+// same `every` line.
 func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
@@ -45,7 +47,7 @@ func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	return shared
 }
 
-// IsWithin reports whether all lists of another scope are lists of this one, so that a set of this scope selects one row of the other.
+// IsWithin reports whether s has every repeating line that other has, so that a set of s selects exactly one row of other.
 func (s Scope) IsWithin(other Scope) bool {
 	return cmp.Or(other.Units, s.Units) == s.Units && cmp.Or(other.Periods, s.Periods) == s.Periods
 }
@@ -79,6 +81,7 @@ type Part struct {
 
 type jsonObject = map[string]json.RawMessage
 
+// setOf returns the unit and the period to which a row of a Table belongs.
 func setOf(row jsonObject) (s Set) {
 	_ = json.Unmarshal(row[UnitColumn], &s.Unit) // a table may lack either
 	_ = json.Unmarshal(row[PeriodColumn], &s.Period)
@@ -90,7 +93,8 @@ func selectRows(table json.RawMessage, keep func(Set) bool) (rows []jsonObject) 
 	return slices.DeleteFunc(rows, func(row jsonObject) bool { return !keep(setOf(row)) })
 }
 
-// putRows stores a table, sorted by unit and period, so that the order of the answers does not show.
+// putRows stores rows as a table of form, or removes the table if there are none. It sorts them by unit and period, so that the
+// result does not depend on the order of the answers.
 func putRows(form jsonObject, table string, rows []jsonObject) {
 	slices.SortFunc(rows, func(a, b jsonObject) int {
 		x, y := setOf(a), setOf(b)
@@ -118,9 +122,9 @@ func decodeObject(raw json.RawMessage) (form jsonObject) {
 	return form
 }
 
-// Apply returns the current form with the fields and rows of p replaced by those of the submitted form, brought.
-func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
-	from := decodeObject(brought)
+// Apply returns the current form with the fields and rows that p names replaced by those of the submitted form.
+func (p Part) Apply(current, submitted json.RawMessage) json.RawMessage {
+	from := decodeObject(submitted)
 	return editObject(current, func(form jsonObject) {
 		for _, field := range p.Fields {
 			delete(form, field)
@@ -135,7 +139,7 @@ func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
 	})
 }
 
-// Cell returns a field's value in these rows of a form: that of the one row, or with total the sum of all.
+// Cell returns a field's value in the first row of form that r selects, or nil. With total it returns the sum over all such rows.
 func (r Rows) Cell(form map[string]json.RawMessage, field string, total bool) json.RawMessage {
 	var sum int64
 	for _, row := range selectRows(form[r.Table], r.Covers) {
@@ -158,7 +162,8 @@ func (p Procedure) findTable(name string) *Table {
 	return nil
 }
 
-// OwnValues returns the values of a set as a stage reads them: those of its own fields, and of earlier stages in the same lists.
+// OwnValues returns, by field, what the tables of a stored form hold for one unit and period (set) as a stage reads it: the
+// stage's own fields, and those of earlier stages under the same repeating lines.
 func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[string]json.RawMessage {
 	at, _ := p.Stage(stage)
 	form, own := decodeObject(stored), jsonObject{}
@@ -183,8 +188,9 @@ func (p Procedure) comesAfter(stage, other string) bool {
 	return place(stage) > place(other) && !slices.Contains(at.Lane.Beside, stage)
 }
 
-// Focus returns the stored form and the one that was sent as a stage sees them: without tables, and with the values of its set as plain
-// fields. What was sent for other lanes and for the sets of other stages is ignored, because the page may be older than their answers.
+// Focus returns the stored form and the submitted form as a stage sees them: without tables, and with the values for its unit and
+// period (set) as plain fields. It drops the submitted fields of parallel lanes and of other stages' sets, because the page may be
+// older than their answers.
 func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (current, own json.RawMessage) {
 	at, _ := p.Stage(stage)
 	if len(p.Tables)+len(at.Lane.Beside) == 0 {
@@ -206,8 +212,9 @@ func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (c
 	})
 }
 
-// Unfocus reverses Focus for the form after an answer. It drops the rows that later stages have filled in for the same set, and those
-// of units that the form no longer lists. The part is nil for a stage that answers with the whole form.
+// Unfocus reverses Focus: it returns the form to store after an answer, with the stage's fields moved back into their tables. It
+// drops the rows that later stages have filled in for the same set, and the rows of units that the form no longer lists. The Part
+// says what the answer has changed; it is nil for a stage that answers with the whole form.
 func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessage) (json.RawMessage, *Part) {
 	at, _ := p.Stage(stage)
 	if len(p.Tables) == 0 && !at.Lane.Own {
@@ -268,7 +275,8 @@ type Source struct {
 	Total bool `json:"total,omitempty"`
 }
 
-// Resolve adds to a form the values that an entry takes from its tables, and those that name the entry's set.
+// Resolve adds plain fields to form, in place: the values that the register entry takes from the form's tables, and the entry's
+// unit and period.
 func (r Registered) Resolve(form map[string]json.RawMessage) {
 	for _, s := range r.Sources {
 		if value := s.Cell(form, s.Field, s.Total); value != nil {

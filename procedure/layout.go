@@ -72,8 +72,8 @@ func (p Procedure) WithFieldAccess() Procedure {
 	return p
 }
 
-// Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds which fields only later
-// stages ask for, and which are read-only here: in every case, and in this one (alsoSettled).
+// Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds the fields that
+// only later stages ask for, and the fields that are read-only at this stage. alsoSettled are further read-only fields of one case.
 func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage, error) {
 	a := p.classifyFields(p.schema(), stage)
 	a.readOnly = append(a.readOnly, alsoSettled...)

@@ -27,6 +27,7 @@ func (l fieldLimits) checkLength(text string) error {
 	return nil
 }
 
+// checkItems refuses a list with too many items, or with a repeated item if the items must be unique.
 func (l fieldLimits) checkItems(items []any) error {
 	if l.MaxItems > 0 && len(items) > l.MaxItems {
 		return fmt.Errorf("最多 %d 项，现在有 %d 项", l.MaxItems, len(items))

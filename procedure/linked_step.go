@@ -5,7 +5,7 @@ import "encoding/json"
 // ChildStartSuffix is the suffix of a stage at which a post files a child case.
 const ChildStartSuffix = "-child-start"
 
-// Prefill is what a parent determines of the form of a child that a post files. Form and Take are those of Opening.
+// Prefill is the part of a child case's form that the parent supplies when a post files the child. For Form and Take see Opening.
 type Prefill struct {
 	Kind Kind              `json:"kind"`
 	Form json.RawMessage   `json:"form,omitempty"`
@@ -23,7 +23,7 @@ type GivenField struct {
 // VoteResult is the result that a vote or an election passes to the definition that opened it. The numbers count voters and
 // ballots, as they were published.
 type VoteResult struct {
-	// Void: no vote was held, or it was annulled. The case has then decided nothing, whatever its state.
+	// Void is set if no vote was held, or it was annulled. The case has then decided nothing, whatever its state.
 	Void   bool   `json:"void,omitempty"`
 	All    int64  `json:"all,omitempty"`
 	Cast   int64  `json:"cast,omitempty"`

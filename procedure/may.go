@@ -40,7 +40,7 @@ func (d Snapshot) checkCaseActive(c Command) *Error {
 	return nil
 }
 
-// Posts returns the posts that may perform an action whoever holds the task, or nil if the action is not tied to a post.
+// Posts returns the roles that may perform an action without holding the task, or nil if the action is not tied to a role.
 func (p Procedure) Posts(a Action) []Role {
 	switch a {
 	case ActTransfer, ActEscalate, ActExtend, ActSendBack, ActTerminate, ActSuspend, ActContinue, ActRepublish:
@@ -78,6 +78,7 @@ func (d Snapshot) checkPost(c Command) *Error {
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
 
+// checkCaseAction is the part of May for a command on the case as a whole: it checks the actor's post and the case's state.
 func (d Snapshot) checkCaseAction(c Command) *Error {
 	if err := d.checkPost(c); err != nil {
 		return err
@@ -118,9 +119,10 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 	return nil
 }
 
-// checkWithdraw allows the user who filed the case, that user's deputy, and the post in which it was filed. For a service
-// account, that is any post of its unit that could have filed it. The server decides which residents may withdraw, and refuses a
-// user who has left the post.
+// checkWithdraw returns why an actor may not withdraw the case, or nil. An irrevocable or scheduled case cannot be withdrawn.
+// Otherwise the user who filed it may, as may that user's deputy and the post in which it was filed. For a service account, that
+// is any post of its unit that could have filed it. The server decides which residents may withdraw, and refuses a user who has
+// left the post.
 func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.IsSystem() && i.Name == SystemSchedule.Name {
@@ -141,6 +143,7 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	return nil
 }
 
+// checkPause refuses a pause unless the case has a running clock whose last day can move.
 func (d Snapshot) checkPause() *Error {
 	running := func(k ClockSnapshot) bool { return !k.Stands && !k.Stopped && !k.Fixed }
 	paused := func(k ClockSnapshot) bool { return k.Stands && !k.Stopped }
@@ -153,7 +156,8 @@ func (d Snapshot) checkPause() *Error {
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }
 
-// CheckUseful returns why an allowed action would be pointless. The workflow would accept it; its button shows the reason beforehand.
+// CheckUseful returns why an allowed action would be pointless, such as urging oneself, or nil. The workflow would accept the
+// action; its button shows the reason beforehand.
 func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")

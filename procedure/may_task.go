@@ -9,6 +9,7 @@ import (
 
 // What may be done to a task now.
 
+// checkTaskAction is the part of May for a command on a task: it checks the task's state, the actor and the action's own rules.
 func (d Snapshot) checkTaskAction(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
@@ -93,6 +94,8 @@ func (t TaskSnapshot) errClosed(listener Actor) *Error {
 	return TaskClosedUnanswered(t.Shut)
 }
 
+// checkAnswer refuses an answer that the task does not offer or cannot take now: the task is blocked, objections are unanswered,
+// the actor has already co-signed this round, or there is no stage to return to.
 func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Blocked {
 		return TaskWaits()
@@ -120,8 +123,8 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	return nil
 }
 
-// isSignedBy reports whether an answered task uses up the actor's signature. Where votes are counted, an added signer's advice is no vote, and
-// a deputy's vote is also that of the person represented.
+// isSignedBy reports whether the answered task t counts as the actor's signature in its round. With a quorum, an added signer's
+// advice is no vote, and a deputy's vote also counts for the person represented.
 func (t TaskSnapshot) isSignedBy(a Actor) bool {
 	if t.Stage.Sign != ByQuorum {
 		return t.User == a.User
@@ -143,6 +146,7 @@ const (
 	urgeDaily    = 3
 )
 
+// checkUrge refuses an urge (催办) that comes too soon after the last one, or exceeds the daily limit.
 func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	switch {
 	case t.Urged.IsZero():

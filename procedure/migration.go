@@ -32,7 +32,7 @@ type RenewedTask struct {
 	Title   string   `json:"title"`
 	Does    string   `json:"does"`
 	Segment string   `json:"segment"`
-	Options []Option `json:"options,omitempty"` // none: those of an added signer, which stay
+	Options []Option `json:"options,omitempty"` // empty for an added signer's task, whose options do not change
 	Returns []string `json:"returns"`
 }
 

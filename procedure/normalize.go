@@ -33,7 +33,8 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	return out
 }
 
-// normalizeValue changes a value in place. path is its name in the layout: members.card.
+// normalizeValue standardises the identity numbers in a decoded value and drops the empty rows at the end of its tables. It may
+// change value in place. path is the value's key in the layout's widgets: members.card.
 func normalizeValue(value any, path string, widgets map[string]string) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -23,7 +23,8 @@ type NoticeRecord struct {
 	Facts json.RawMessage `json:"facts,omitempty"`
 }
 
-// Renaming holds the parts of a notice that differ from the workflow's, which knows the units' names of the filing day only.
+// Renaming holds the texts of a notice in which the recorder has replaced the names of renamed units. The workflow knows only the
+// names of the filing day. An empty text is unchanged.
 type Renaming struct {
 	Title   string `json:"title,omitempty"`
 	Text    string `json:"text,omitempty"`
@@ -39,7 +40,8 @@ func (p Posted) WithBody(parts ...blocks.Body) Posted {
 	return p
 }
 
-// WithFacts returns the notice with facts that name nobody. It panics if they cannot be encoded, which is a programming error.
+// WithFacts returns the notice with facts encoded into Facts. They pass through the workflow, so they must name no person. It
+// panics if they cannot be encoded, which is a programming error.
 func (p Posted) WithFacts(facts any) Posted {
 	encoded, err := json.Marshal(facts)
 	if err != nil {
@@ -64,7 +66,7 @@ func (p Posted) Recorded(e Event) Posted {
 	return p
 }
 
-// Renamed returns the notice with the parts that r replaces.
+// Renamed returns the notice with its texts replaced by the non-empty texts of r.
 func (p Posted) Renamed(r Renaming) Posted {
 	p.Title = cmp.Or(r.Title, p.Title)
 	p.Text = cmp.Or(r.Text, p.Text)
@@ -93,7 +95,7 @@ type UnitNames struct {
 	Units map[string]string `json:"units"`
 }
 
-// Renamed returns a holder of the escalation e with the name that its unit had then.
+// Renamed returns h with the name that its unit had when the escalation event e was recorded.
 func (h Holder) Renamed(e Event) Holder {
 	var names UnitNames
 	if e.Actor.IsSystem() && json.Unmarshal(e.Fields, &names) == nil && names.Units[h.Unit] != "" && !h.IsMissing() {

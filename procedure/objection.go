@@ -52,16 +52,17 @@ type Objections struct {
 	Unanswered []int
 }
 
-// ObjectionsClosed refuses an objection after the display, and says what to do instead.
+// ObjectionsClosed returns the refusal for an objection after the display has ended. It says what to do instead.
 func ObjectionsClosed() *Error {
 	return Errorf(Conflict, "objection.closed", "公示已经结束，这里不再收异议。还有情况要反映，请直接找发布公示的单位或者街道，也可以拨 12345。")
 }
 
-// ObjectionsUnanswered refuses to leave a stage while objections await their reply.
+// ObjectionsUnanswered returns the refusal to leave a stage while n objections await their reply.
 func ObjectionsUnanswered(n int) *Error {
 	return Errorf(Conflict, "objection.unanswered", "还有 %d 条异议没有答复。请先在办件的「异议」里逐条答复。", n)
 }
 
+// checkRaise refuses a new objection outside the notice's display period, or beyond the case's limit.
 func (o Objections) checkRaise(c Command) *Error {
 	switch {
 	case o.Notice == "" || c.Notice == nil || c.Notice.Notice != o.Notice || !c.At.Before(o.Until):
@@ -74,6 +75,7 @@ func (o Objections) checkRaise(c Command) *Error {
 	return nil
 }
 
+// checkReply refuses a reply unless it names at least one objection, and only unanswered ones.
 func (o Objections) checkReply(c Command) *Error {
 	if len(c.Objections) == 0 || slices.ContainsFunc(c.Objections, func(no int) bool { return !slices.Contains(o.Unanswered, no) }) {
 		return Errorf(Conflict, "objection.answered", "所选的异议已经答复过，或者不存在。请刷新再看。")

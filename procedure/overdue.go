@@ -32,6 +32,7 @@ type Delay struct {
 	Left *calendar.Left // of the stage
 }
 
+// describe appends to a status sentence that the stage was already overdue, by how much, and under which holder.
 func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
 	w = w.plain("；本环节已超期")
 	if d.Left != nil && d.Left.Overdue > 0 {
@@ -43,6 +44,7 @@ func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
 	return w.plain("，超期时在 ").strong(d.By.Title()).plain(" 手上")
 }
 
+// describeUnmanned appends to a status sentence why no user can act on the task, and who can fix that.
 func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 	w = w.plain(p.Title + "无人可办：")
 	role := "「" + p.Holder.PostTitle() + "」"

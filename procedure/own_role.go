@@ -15,7 +15,8 @@ const AnyOwnRole Role = "own."
 // OwnLevels returns the levels that a district can give to a post.
 func OwnLevels() []Level { return []Level{Community, Street, Department} }
 
-// OwnRole returns the role of a new post. It differs from the taken ones, since a renamed post keeps the code of its first title.
+// OwnRole returns the role code for a new post that a district defines. It is numbered if it would equal one in taken, since a
+// renamed post keeps the code of its first title.
 func OwnRole(level Level, title string, taken []Role) Role {
 	role := Role(fmt.Sprintf("%s%s.%s", AnyOwnRole, level, title))
 	for n := 2; slices.Contains(taken, role); n++ {
@@ -30,6 +31,7 @@ func (r Role) Own() bool {
 	return own
 }
 
+// parseCustom returns the level and the first title in the code of a role that a district has defined. own is false for any other.
 func (r Role) parseCustom() (level Level, title string, own bool) {
 	rest, own := strings.CutPrefix(string(r), string(AnyOwnRole))
 	if !own {
@@ -40,7 +42,8 @@ func (r Role) parseCustom() (level Level, title string, own bool) {
 	return Level(head), title, title != "" && slices.Contains(OwnLevels(), Level(head))
 }
 
-// PostTitle returns the name of the holder's post. That of a district's own post may have changed since its role was made.
+// PostTitle returns the name of the holder's post. For a post that a district has defined, that is its current name, which may
+// differ from the title in its role code.
 func (h Holder) PostTitle() string {
 	if h.Role.Own() && h.RoleName != "" {
 		return h.RoleName

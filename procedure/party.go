@@ -17,7 +17,7 @@ type PartyKind string
 type Party struct {
 	Kind PartyKind
 	User string // an account; empty: the person is known by Name, or the whole Unit is meant
-	Name string // of a person with a post in Unit
+	Name string // the name of a person with a post in Unit
 	Unit string // empty: the unit that filed the case
 	Why  string // completes «您……，应当回避»: 是本次选举的候选人
 }
@@ -26,9 +26,10 @@ type Party struct {
 type Person struct {
 	User, Name string
 	Units      []string
-	Since      string // of an incumbent: the civil day on which the post began
+	Since      string // from Staffing.Incumbents: the civil day on which the person got the post
 }
 
+// includes reports whether a person is this party: by account, by name within the party's unit, or as any member of that unit.
 func (p Party) includes(who Person) bool {
 	if p.User != "" {
 		return p.User == who.User
@@ -55,7 +56,7 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 // Recusal is who is recused from one stage of one case. The zero value excludes nobody.
 type Recusal struct {
 	Applicant *Actor  // nil: the stage does not judge the application
-	Parties   []Party // of the kinds that the stage excludes
+	Parties   []Party // the case's parties of the kinds that the stage excludes
 }
 
 // NewRecusal returns a Recusal that excludes the parties of the given kinds and, if judges is set, the filer.
@@ -113,7 +114,8 @@ func TargetRecused(h Holder, why, stage string) *Error {
 // stages that judge the election, as they would be if the community had filed it.
 const Electing PartyKind = "electing"
 
-// ElectingIn returns the party of kind Electing for a community. It returns nil for "": the community is then the applicant.
+// ElectingIn returns a community's staff as a party to the case, of kind Electing. It returns nil for "": the community is then
+// the applicant.
 func ElectingIn(community string) []Party {
 	if community == "" {
 		return nil

@@ -8,7 +8,8 @@ import (
 
 // Persons finds the cases of a definition by an identity number, without an access check.
 type Persons interface {
-	// CasesOfPerson returns the open, completed and paid cases whose form has or had the number, the oldest first, and the Seen of a PersonSeen.
+	// CasesOfPerson returns the open, completed and paid cases whose form has or had the identity number, the oldest first. seen
+	// is the value for PersonSeen.Seen.
 	CasesOfPerson(ctx context.Context, kind Kind, number string) (cases []PersonCase, seen int64, err error)
 }
 
@@ -17,7 +18,7 @@ type PersonCase struct {
 	Number string
 	Filed  time.Time
 	State  CaseState
-	Forms  []json.RawMessage // the one in force, then those of corrections that are not applied yet
+	Forms  []json.RawMessage // the current form, then the forms of corrections that are not applied yet
 }
 
 // PersonSeen is an identity number in a form that was checked. The store refuses the form with CodeConcurrent if another form with that

@@ -58,7 +58,7 @@ type Procedure struct {
 
 	Prefix  string           `json:"prefix"` // in case numbers: XW-ZR-2026-014
 	Pack    string           `json:"pack"`   // rule pack whose figures are pinned at the start
-	Figures map[string]int64 `json:"-"`      // of a definition, which has no pack; Under sets those of a pack
+	Figures map[string]int64 `json:"-"`      // a definition's periods, or the pack's figures once Under has set them
 
 	// Who files it.
 
@@ -82,7 +82,7 @@ type Procedure struct {
 	Refuses  bool     `json:"refuses,omitempty"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	Stages   []Stage  `json:"stages"`
-	// DoneNeedsAnswer: in its plan of days, a stage that closed without an answer is not done.
+	// DoneNeedsAnswer makes its DayPlan show a stage that closed without an answer as not done.
 	DoneNeedsAnswer bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
@@ -137,7 +137,7 @@ type Withdrawal struct {
 	AbortHint string `json:"-"`
 }
 
-// IsSealedBy reports whether the answer to a stage ends the right to withdraw.
+// IsSealedBy reports whether the answer to a stage makes the case irrevocable, so that it can no longer be withdrawn.
 func (w Withdrawal) IsSealedBy(stage string) bool {
 	return w.Sealed != "" && (stage == w.Sealed || stage == w.SealedToo)
 }

@@ -38,7 +38,7 @@ func (q Quorum) String() string {
 // UnitList is a list of unit codes in one string, so that a Seat stays comparable.
 type UnitList string
 
-// ListUnits returns the list of some codes.
+// ListUnits joins unit codes into a UnitList.
 func ListUnits(codes ...string) UnitList { return UnitList(strings.Join(codes, " ")) }
 
 // Codes returns the codes in their order.

@@ -45,7 +45,7 @@ type HolderQuery struct {
 type Units interface {
 	// UnitsAt returns the codes of a district's active units at a level.
 	UnitsAt(ctx context.Context, district string, level Level) ([]string, error)
-	// CommunitiesOf are the codes of a street's communities in use.
+	// CommunitiesOf returns the codes of a street's active communities.
 	CommunitiesOf(ctx context.Context, street string) ([]string, error)
 	// UnitNames returns the names of units, in order. An unknown unit's name is its code.
 	UnitNames(ctx context.Context, codes ...string) ([]string, error)
@@ -64,7 +64,8 @@ type Lists interface {
 	CurrentList(ctx context.Context, district string) (List, error)
 }
 
-// List is the list (清单) of a district. If none was ever imported (Brought is false), it says nothing about work that is not on it.
+// List is the list (清单) of a district. Brought reports whether one was ever imported; if not, the absence of an item means
+// nothing.
 type List struct {
 	Brought bool
 	Items   []ListItem
@@ -86,7 +87,7 @@ func (l List) ItemsOn(day calendar.Date) []rules.Item {
 	return items
 }
 
-// Hits returns the items that a text matches and those that are near it, in the form that pages show.
+// Hits returns the list items that a text matches or resembles, in the form that pages show.
 func Hits(items []rules.Item, text string) []ListHit {
 	hits := rules.Lookup(items, text)
 	out := make([]ListHit, len(hits))
@@ -126,9 +127,9 @@ type Filed struct {
 	Number    string
 	Kind      Kind
 	District  string
-	Unit      string // that filed it
+	Unit      string // the code of the unit that filed it
 	UnitName  string
 	State     CaseState
-	Form      json.RawMessage // as it is in force
+	Form      json.RawMessage // its current form
 	Followers int             // how many cases follow it (Filing.Follows)
 }

@@ -4,7 +4,8 @@ import "cmp"
 
 // Constructors of the refusals that the permission check returns.
 
-// AnsweredBefore is the refusal for a task that is already answered, possibly by the same user in another window.
+// AnsweredBefore returns the refusal for a task that is already answered. user, name and label say who gave which answer; listener
+// is the actor who is refused, possibly the same user in another window.
 func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
 		return Errorf(Conflict, "task.closed", "您已办理这件待办：「%s」。", label)

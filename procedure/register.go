@@ -29,7 +29,7 @@ type Column struct {
 	Title string    `json:"title"`
 	Field string    `json:"field"`
 	Type  FieldType `json:"type"`
-	// Private: the value stays in the case. Neither the event nor the register holds it.
+	// Private is set if the value stays in the case: neither the event nor the register holds it.
 	Private bool `json:"private,omitempty"`
 
 	Places  int      `json:"places,omitempty"`  // of a number
@@ -69,5 +69,5 @@ type Registers interface {
 // KnownRow is a register row used to prefill a form.
 type KnownRow struct {
 	Values map[string]json.RawMessage // by the titles of their columns
-	Case   string                     // that wrote it last
+	Case   string                     // the number of the case that wrote the row last
 }

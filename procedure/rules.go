@@ -16,7 +16,7 @@ type Rules interface {
 	Load(id string) (rules.Pack, error)
 }
 
-// Load implements Rules with the filer's rules, or with the embedded packs if it has none.
+// Load returns a rule pack from the filer's rules, or the embedded pack if the filer has no rules. It implements Rules.
 func (who Filer) Load(id string) (rules.Pack, error) {
 	if who.Rules == nil {
 		return rules.Load(id)
@@ -24,7 +24,8 @@ func (who Filer) Load(id string) (rules.Pack, error) {
 	return who.Rules.Load(id)
 }
 
-// Load implements Rules with the figures and sources that the case was filed with. A figure that a later release added has its default.
+// Load returns a rule pack with the figures and sources that the case pinned when it was filed; a figure that a later release
+// added has its default. Any other pack than the case's own is returned as embedded. It implements Rules.
 func (f Filing) Load(id string) (rules.Pack, error) {
 	pack, err := rules.Load(id)
 	if err != nil || cmp.Or(f.Pack, id) != id {
@@ -41,7 +42,7 @@ type fallbackRules struct {
 	others Rules
 }
 
-// Load implements Rules.
+// Load returns the case's own rule pack as pinned in its filing, and any other pack from p.others.
 func (p fallbackRules) Load(id string) (rules.Pack, error) {
 	if p.filing.Pack == id {
 		return p.filing.Load(id)
@@ -67,14 +68,14 @@ func DefaultBasis(key, text string) Basis {
 	return Basis{Text: rules.PlatformDefault + "：" + text, Tag: string(rules.Default), Figure: key}
 }
 
-// WithFigure returns b as the basis of a figure.
+// WithFigure returns b linked to the key of a figure in the rule pack, so that Under can cite a local rule that sets it.
 func (b Basis) WithFigure(figure string) Basis {
 	b.Figure = figure
 	return b
 }
 
-// Under returns the basis where local rules apply. If one of them sets the figure, it replaces the clauses that state the platform's
-// default; the other clauses, which cite national law, stay. span is the period that the basis is given for, or nil.
+// Under returns the legal basis under local rules. If one of them sets the basis's figure, its citation replaces the clauses that
+// state the platform's default; the other clauses, which cite national law, stay. span is the period that b is given for, or nil.
 func (b Basis) Under(local rules.Sources, span *Span) Basis {
 	key := b.Figure
 	if key == "" && span != nil {
@@ -97,7 +98,8 @@ func (s Stage) Under(local rules.Sources) Stage {
 	return s
 }
 
-// Under returns the procedure with the periods, legal bases and help texts of some rules. One defined as data is returned as it is.
+// Under returns the procedure with its figures, legal bases and help texts adapted to the rules r, such as a district's. A
+// procedure defined as data is returned as it is.
 func (p Procedure) Under(r Rules) (Procedure, error) {
 	if p.Pack == "" {
 		return p, nil

@@ -61,7 +61,8 @@ type Seating struct {
 	Above     Seat // the stage's EscalateTo
 }
 
-// Check reports whether a holder is vacant. why is set if all its users are recused. postUnit is the unit of the task's post.
+// Check reports whether a holder's post is vacant. why is the reason for recusal if all its users are recused, and "" otherwise.
+// postUnit is the unit of the task's post.
 func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
 	if h.User == "" { // the unit itself may be the party, whoever works there
 		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
@@ -80,7 +81,8 @@ func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant b
 	return len(people) == 0, why, nil
 }
 
-// Assign checks the holders of a stage, and finds a substitute for each who is recused. taken are the holders of the round so far.
+// Assign returns an Assignment for each holder of a stage: whether it is vacant or recused, and the substitute of a recused one.
+// taken are the holders that the round already has. It stores nothing.
 func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignment, error) {
 	taken = slices.Concat(taken, holders)
 	list := make([]Assignment, len(holders))
@@ -105,8 +107,8 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 	return list, nil
 }
 
-// FindSubstitute returns the nearest higher post in which a user can act, or nil. It begins with the stage's own superior. In a
-// co-signed stage it skips the posts in taken, so that no post signs twice.
+// FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It begins with the
+// stage's own superior. In a co-signed stage it skips the posts in taken, so that no post signs twice.
 func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
 	above := []Seat{s.Above}
 	switch post.Role.Level() {

@@ -46,8 +46,8 @@ type Situation struct {
 	Now    time.Time
 	State  CaseState
 	Ending string      // the words of the procedure for how a case has ended; empty: the common ones
-	Result string      // of a case that has ended
-	Closed *time.Time  // of a case that has ended
+	Result string      // the outcome's sentence, if the case has ended
+	Closed *time.Time  // when the case ended; nil while it is open
 	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
 	Waits  []Waiting   // waits that have no task
 	Pause  *Standing   // a paused clock of the case
@@ -86,10 +86,10 @@ type Pending struct {
 	Unmanned    bool
 	Recused     bool   // it is unmanned because all holders of its post are recused
 	Disabled    bool   // it is unmanned because the accounts of its holders are disabled
-	Delay       *Delay // of its stage, before the task came to the holder
+	Delay       *Delay // set if its stage was overdue before the task reached the holder
 	Blocked     bool   // waits for a signer added before it, or for a helper
 	Pause       *Standing
-	Still       *Suspension // of the whole case
+	Still       *Suspension // set if the whole case is suspended
 }
 
 // Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are shown the unit's name.
@@ -194,6 +194,7 @@ func (p *Standing) describe(now time.Time) Sentence {
 	return w.plain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
 }
 
+// describeInForce returns the status of a case that took effect when it was filed, and names who has not yet acknowledged it.
 func (s Situation) describeInForce() Sentence {
 	w := sentenceBuilder{}.strong("已生效")
 	if len(s.Open) > 0 {
@@ -202,6 +203,7 @@ func (s Situation) describeInForce() Sentence {
 	return w.plain("。").build(ToneDone)
 }
 
+// describeOpenTasks returns the status of a case with open tasks: the most urgent task in full, and a count of the others.
 func (s Situation) describeOpenTasks() Sentence {
 	first := s.Open[0]
 	// Prefer a task that is not blocked by a signer or a helper.
@@ -257,6 +259,7 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
+// describeLate says that the holders of all are late with first's stage, by how much, and to whom that was escalated.
 func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	w := sentenceBuilder{}.plain("已超期：")
 	if first.Card == CardRed {
@@ -276,6 +279,7 @@ func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	return w
 }
 
+// describeDue appends to w the holders of all, what they must do, and first's deadline with the time left.
 func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) sentenceBuilder {
 	w = w.addHolders(all).plain(" " + first.Does)
 	if first.Blocked {

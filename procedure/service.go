@@ -20,7 +20,7 @@ func ValidServiceCode(code string) bool { return serviceCode.MatchString(code) }
 // ServiceUser returns the user id under which a service account acts and holds tasks.
 func ServiceUser(code string) string { return servicePrefix + code }
 
-// ServiceCode is the inverse of ServiceUser. ok is false for a person.
+// ServiceCode returns the code of the service account with this user id. ok is false for a person.
 func ServiceCode(user string) (code string, ok bool) { return strings.CutPrefix(user, servicePrefix) }
 
 // ServiceSeat returns the seat of a stage that a service account answers.

@@ -22,13 +22,13 @@ type Snapshot struct {
 	Bearers   []string        // units that carry the matter out
 	Displayed bool            // the case has a notice that can be displayed again
 	Amended   int64           // the event that last changed the form
-	// What amendments depend on: the stages and waits that are open, the figures of the case, and the units that have a part in it.
+	// Open names the open stages and waits. Amendments depend on it, and on Figures and Units.
 	Open []string
 	// Joined is set while the case waits for the lead case that it is joined to (并案).
 	Joined  bool
-	Figures map[string]int64
-	Units   []string
-	// Objections are those to its notices.
+	Figures map[string]int64 // the figures that the case has pinned
+	Units   []string         // the units that have a part in the case; nil: not known
+	// Objections is the state of the objections to the case's notices.
 	Objections Objections
 	// Passed reports whether the case has gone past the step that followed the round of a task.
 	Passed func(TaskSnapshot) bool
@@ -66,7 +66,7 @@ type TaskSnapshot struct {
 	Nudges   int       // how often it was urged on that day
 
 	Unmanned bool   // nobody is in the post
-	Reader   string // who has read it
+	Reader   string // the name of the user who has read it; empty: it is unread
 }
 
 // ClockSnapshot is the state of one clock (期限) in a Snapshot.

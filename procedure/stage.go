@@ -90,7 +90,7 @@ type Stage struct {
 	Quorum  *Quorum  `json:"quorum,omitempty"`
 	Lane    Lane     `json:"-"`
 	Options []Option `json:"options"`
-	// Many: an answer that moves forward and needs no input may be given to several cases at once. It is set on stages that check or consult,
+	// Many allows an answer that moves forward and needs no input to be given to several cases at once. It is set on stages that check or consult,
 	// not on those that weigh a case.
 	Many bool `json:"many,omitempty"`
 	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage outside of a Chain.
@@ -147,7 +147,7 @@ type Editing struct {
 	FormOptional bool `json:"-"`
 	// Decides: the stage judges the application. It may change the fields in Writes, but is not there to correct them.
 	Decides bool `json:"-"`
-	// Irrevocable: no later answer can undo what its form has recorded, so nobody signs after its holder (后加签).
+	// Irrevocable: no later answer can undo what the stage's form has recorded, so no signer can be added after its holder (后加签).
 	Irrevocable bool `json:"-"`
 }
 
@@ -219,7 +219,7 @@ func (o Option) IsPlainForward() bool {
 	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == "" && o.Opens == nil
 }
 
-// UnitUntil returns the unit in which a task's deadline counts: hours if it ends within a day, whatever the stage's other tasks use.
+// UnitUntil returns the unit in which to show the time until due: hours if due is not at midnight, and otherwise s.Unit().
 func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	if due != nil && !due.Equal(calendar.DateOf(*due).Start()) {
 		return calendar.Hour

@@ -32,7 +32,8 @@ type Timetable struct {
 	Plan        []PlanStep
 }
 
-// Stage adds a stage that begins at a moment and returns the moment by which it ends.
+// Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step begins: 09:00
+// on that last day, or from if the stage has no period.
 func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) (time.Time, error) {
 	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Under(t.Sources).Basis}
 	end := from
@@ -60,7 +61,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) (time.Ti
 	return end, nil
 }
 
-// Period adds a period without a task, such as a display, and returns the moment by which it ends.
+// Period appends to t.Plan a period without a task, such as a display, and returns its end. by names who acts during it.
 func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) (time.Time, error) {
 	period, err := span.Period(t.Figures)
 	if err != nil {

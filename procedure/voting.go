@@ -58,7 +58,7 @@ type Dates struct {
 	Voting *calendar.Deadline `json:"voting,omitempty"` // nil where the vote is held on an official platform
 }
 
-// From computes the dates of a notice published at the given moment.
+// From returns the end of the notice period and the end of voting, for a vote whose notice is published at the given moment.
 func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, error) {
 	notice, err := cal.Deadline(published, calendar.Within(s.Notice), nil)
 	if err != nil {
@@ -106,8 +106,8 @@ func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecon
 type NoticeInputs struct {
 	Now      time.Time
 	Calendar *calendar.Calendar
-	Roll     *RollHead  // the newest; nil: there is none
-	Days     VotingDays // of a vote; zero: its organiser has chosen none
+	Roll     *RollHead  // the newest roll; nil: there is none
+	Days     VotingDays // the days of voting; zero: the organiser has chosen none
 	Tally    string     // the result of a vote that was counted
 	Counted  Counted    // the result of an election or a recall
 	Signed   string     // who has signed the last notice of the case; empty: it has none

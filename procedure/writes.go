@@ -17,9 +17,10 @@ type Written struct {
 	Refused []Finding // values out of bounds, and forbidden changes, which Form does not contain
 }
 
-// Write applies the form that comes with an answer to the current form. A field that the stage writes takes the value that was sent,
-// and is cleared when none was. Any other field keeps its value: it may be left out or sent unchanged. The exception is what a later
-// stage fills in afresh each time: it is cleared when a stage that is repeated leaves it out.
+// Write returns the current form, old, with the form that comes with an answer to a stage applied to it. It stores nothing. A
+// field that the stage writes takes the value that was sent, and is cleared when none was. Any other field keeps its value, and an
+// attempt to change it is listed in Refused. The exception is a field that a later stage fills in afresh each time: it is cleared
+// when a stage that is repeated leaves it out.
 func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
 	var was, form map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {

@@ -33,6 +33,7 @@ type faultRecorder struct {
 	log    *slog.Logger
 }
 
+// InterceptActivity wraps each activity in a faultInbound.
 func (n *faultRecorder) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
 	return &faultInbound{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, faultRecorder: n}
 }
@@ -45,6 +46,8 @@ type faultInbound struct {
 // faultTimeout is the timeout for storing or clearing a fault. The database may be what is failing.
 const faultTimeout = 2 * time.Second
 
+// ExecuteActivity runs the activity. From the second attempt of a case's regular activity on, it stores a fault if the attempt
+// fails, and clears the fault if it succeeds.
 func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	result, err := a.Next.ExecuteActivity(ctx, in)
 	info := activity.GetInfo(ctx)

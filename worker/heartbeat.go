@@ -17,6 +17,7 @@ type heartbeats struct {
 	interceptor.WorkerInterceptorBase
 }
 
+// InterceptActivity wraps each activity in a heartbeatInbound.
 func (*heartbeats) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
 	return &heartbeatInbound{interceptor.ActivityInboundInterceptorBase{Next: next}}
 }
@@ -25,6 +26,7 @@ type heartbeatInbound struct {
 	interceptor.ActivityInboundInterceptorBase
 }
 
+// ExecuteActivity runs the activity and meanwhile sends four heartbeats per heartbeat timeout, if the activity has one.
 func (h *heartbeatInbound) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	every := activity.GetInfo(ctx).HeartbeatTimeout / 4
 	if every <= 0 {

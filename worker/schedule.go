@@ -11,8 +11,8 @@ import (
 	"go.temporal.io/sdk/temporal"
 )
 
-// Schedule creates a workflow's Temporal schedule if it does not exist and triggers it once, so that work left over from the last shutdown
-// does not wait for the next interval.
+// Schedule creates a workflow's Temporal schedule if it does not exist, or anew if it is far behind. It then triggers the schedule
+// once, so that work left over from the last shutdown does not wait for the next interval.
 func Schedule(ctx context.Context, c client.Client, name string, every time.Duration, now time.Time) error {
 	spec := &client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}}
 	former := deleteIfBehind(ctx, c, name, now)
@@ -53,6 +53,7 @@ func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.
 	return nil
 }
 
+// trigger starts a run of a schedule now, unless one is in progress.
 func trigger(ctx context.Context, c client.Client, name string) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
 }
@@ -83,7 +84,8 @@ type Prompter struct {
 	retimed bool
 }
 
-// Prompt triggers the schedule if work is due. It is the run of a job.
+// Prompt triggers the schedule if work is due and the schedule is not paused, or runs Fallback if Temporal does not respond. The
+// first time that nothing is due, it changes the schedule's interval from Former to Rarely. A background job calls it repeatedly.
 func (p *Prompter) Prompt(running context.Context) error {
 	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()

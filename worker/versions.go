@@ -26,7 +26,8 @@ func Versioned(version string) worker.DeploymentOptions {
 		Version: worker.WorkerDeploymentVersion{DeploymentName: deployment, BuildID: version}}
 }
 
-// TakeOver makes a version the namespace's current one, so that its workers get all tasks. Empty selects unversioned workers.
+// TakeOver makes a worker version the namespace's current one, so that its workers get all tasks. An empty version selects the
+// unversioned workers.
 func TakeOver(ctx context.Context, c client.Client, version string) error {
 	_, err := c.WorkerDeploymentClient().GetHandle(deployment).SetCurrentVersion(ctx, client.WorkerDeploymentSetCurrentVersionOptions{BuildID: version})
 	return err

@@ -16,6 +16,7 @@ func readActivity(ctx workflow.Context, summary string, activity any, result any
 	return playerOf(ctx).makeCall(ctx, &Call{Activity: activity, Args: args, run: run}, result)
 }
 
+// executeLocal runs a local activity with three quick attempts, and falls back to executeRegular if they fail.
 func executeLocal(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
 		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
@@ -38,6 +39,7 @@ func writeActivity(ctx workflow.Context, budget time.Duration, summary string, a
 	return playerOf(ctx).makeCall(ctx, &Call{Activity: activity, Args: args, run: run}, result)
 }
 
+// executeRegular runs a regular activity and retries it without limit. budget is the timeout of one attempt.
 func executeRegular(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
 	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: budget, Summary: summary,

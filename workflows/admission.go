@@ -94,7 +94,8 @@ func (c admissionCase) isPastLastDay() bool {
 	return !c.matter.End.IsZero() && c.today().After(c.matter.End)
 }
 
-// hasExpired is isPastLastDay for a case that watchLastDay does not end. It is false in histories from before change.
+// hasExpired reports whether the matter's last day has passed, for a case that watchLastDay does not end. change is the id of its
+// version gate: histories recorded before that change get false.
 func (c admissionCase) hasExpired(change string) bool {
 	return c.isPastLastDay() && c.usesNewPath(change)
 }
@@ -153,7 +154,8 @@ func requestCorrection(c Case, review *round) *round {
 	}
 }
 
-// startUrgently notifies the communities at once (紧急通道). The case lapses unless the returned function is called in time.
+// startUrgently starts an emergency matter before its approval (紧急通道): it sends the communities a copy, and starts the clock
+// for the approval. The case lapses unless the returned function is called before that clock runs out.
 func (c admissionCase) startUrgently() (regularised func()) {
 	for _, unit := range c.matter.Communities {
 		c.CopyTo("紧急事项先行进入，正在补办手续", admission.Target(), unit)
@@ -162,7 +164,8 @@ func (c admissionCase) startUrgently() (regularised func()) {
 		procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}, "紧急事项逾期未补办手续，已失效")
 }
 
-// addToList puts the admitted matter on the district's list as a new version, with a notice. The recorder adds the work and its conditions.
+// addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
+// ends early. The recorder adds the work and its conditions.
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.OnAbort(removeFromList)
 	why := "准入"

@@ -25,7 +25,7 @@ func (c admissionCase) reportingPeriod(n int) period {
 	return p
 }
 
-// firstPeriod returns the number of the first period to report on, which is the current one.
+// firstPeriod returns the number of the first period to report on: the current one, or 1 in histories without separateStarts.
 func (c admissionCase) firstPeriod() int {
 	p := c.reportingPeriod(1)
 	for c.run.separateStarts && !p.last && c.today().After(p.end) {
@@ -34,6 +34,7 @@ func (c admissionCase) firstPeriod() int {
 	return p.n
 }
 
+// executionWait returns the description of the case's wait for the end of the matter's execution.
 func (c admissionCase) executionWait() procedure.Waiting {
 	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
 	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
@@ -42,7 +43,8 @@ func (c admissionCase) executionWait() procedure.Waiting {
 	return w
 }
 
-// execute collects the reports from period n on and examines complaints, until the last day or a revocation.
+// execute runs the execution phase: it collects the progress reports from period n on and examines complaints. On the last day or
+// a revocation it removes the matter from the list and closes the case. It continues as new when the history is long.
 func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	ended, continues := false, false
@@ -85,7 +87,7 @@ func (c admissionCase) runPeriod(p period) {
 	c.waitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
 
-// joinPeriod has a community that starts during a period report for it.
+// joinPeriod asks a community that starts during a reporting period for that period's report, and waits for it.
 func (c admissionCase) joinPeriod(unit string) {
 	p := c.run.period
 	if p == nil || c.today().After(p.end) {

@@ -61,7 +61,8 @@ func (c admissionCase) watchLastDay() {
 	})
 }
 
-// endUnexecuted ends as lapsed a case that no community has carried out. The result says how far it came.
+// endUnexecuted ends the case as lapsed because no community has carried out the matter by its last day. The result says how far
+// the case came.
 func (c admissionCase) endUnexecuted() {
 	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
 	switch {
@@ -92,6 +93,7 @@ func (c admissionCase) startHandovers() {
 	c.run.started = true
 }
 
+// resumeHandovers restores the communities' open confirmations after continue-as-new, each on a lane of its own.
 func (c admissionCase) resumeHandovers(saved json.RawMessage) {
 	for _, h := range c.restoreRounds(saved) {
 		c.spawnHandover(h)
@@ -113,7 +115,7 @@ func (c admissionCase) beginIfReady() {
 	}
 }
 
-// spawnHandover runs a handover on a lane of its own. Unlike Each, it does not wait for the lane.
+// spawnHandover starts runHandover for one community on a lane of its own. Unlike Each, it does not wait for the lane.
 func (c admissionCase) spawnHandover(h *resumableRound) {
 	side := c.lane.newChild()
 	c.markBusy(side)
@@ -133,7 +135,8 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 	})
 }
 
-// runHandover asks one community to confirm its money. While the money is missing, the applicant is asked to pay again.
+// runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
+// again. After the confirmation the community counts as executing, and is asked for the current period's report.
 func (c admissionCase) runHandover(h *resumableRound) {
 	ended := func() bool { return c.run.ended }
 	confirm := func() *round { return c.runRound(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }

@@ -27,8 +27,9 @@ func newAmendments() amendments {
 		waits: map[string]string{}, parked: map[*lane]func() bool{}}
 }
 
-// OnAmendment registers the consequences of an amendment. They run on the amendment's own lane, after OnAmend has applied the new
-// facts. Other lanes continue when they first wait; the case does not end normally before they have returned.
+// OnAmendment registers follow to run each time the amendment stage is made. It runs on the amendment's own lane, after OnAmend's
+// function has applied the new facts. Other lanes continue when follow first waits; the case does not end normally before follow
+// has returned.
 func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 	c.consequences[stage.Name] = follow
 }
@@ -70,6 +71,8 @@ func (f *caseState) openNames() []string {
 	return names
 }
 
+// openAmendment applies ActAmend: it records the amendment and starts its stage on a detached lane, without waiting for the
+// answer. It refuses an actor whose unit does not hold the deciding seat.
 func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
 	stage.Seat = stage.Decider(c.filing.Figures)

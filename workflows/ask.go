@@ -98,10 +98,10 @@ func Until(moot func() bool) Option { return func(a *askOptions) { a.moot = moot
 // withCloseReason sets the reason with which the tasks are closed when Until ends the round.
 func withCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy = why } }
 
-// Provided refuses answers while their precondition is not met.
+// Provided makes the round refuse each answer for which p returns an error.
 func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
 
-// round is one entry into a stage, with fresh tasks and clocks.
+// round is one entry of a case into a stage, with its own tasks and deadline.
 type round struct {
 	stage        procedure.Stage
 	n            int
@@ -113,11 +113,11 @@ type round struct {
 	superiors    map[string]procedure.Holder // by unit, if the communities are in several streets
 	lane         *lane
 	subject      string
-	failed       string
+	failed       string // why the previous count failed: see withFailedCount
 	set          procedure.Set
-	facts        json.RawMessage // of the form that came with its answer; nil: none did
+	facts        json.RawMessage // the facts of the form that came with its answer; nil: no form came
 	opened       int64           // the event that opened it: rounds are ordered by it
-	moot         func() bool
+	moot         func() bool     // reports that the round is no longer needed: see Until
 	precondition precondition
 
 	answer procedure.Answer
@@ -158,7 +158,8 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	return c.finishRound(r, a)
 }
 
-// finishRound waits for the answers of an open round and closes its stage. It returns nil when the case is over.
+// finishRound waits for the answers of an open round, closes its remaining tasks and its clock, and records that the stage was
+// left. It returns r with its answer set, or nil when the case is over.
 func (c Case) finishRound(r *round, a askOptions) *round {
 	stage := r.stage
 	for !r.isSettled() && !c.isOver() && !r.isCancelled() {
@@ -266,7 +267,8 @@ func (c Case) openRound(r *round, a askOptions) bool {
 	return true
 }
 
-// awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change.
+// awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change. If an
+// alarm comes first, it records the reminder.
 func (c Case) awaitRoundChange(r *round) {
 	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
 		c.openSeatTask(r, r.waiting[0], "")

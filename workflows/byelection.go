@@ -38,6 +38,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
 }
 
+// prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
 	if election.HasOwnRoll(c.filing.Figures) && c.usesNewPath("by-election roll") {
@@ -49,7 +50,8 @@ func (c electionCase) prepareByElection() {
 	}
 }
 
-// countMembers returns the committee's size by the event logs, or own if the committee was not elected in this system.
+// countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns own, the
+// caller's figure, if the committee was not elected in this system.
 func (c Case) countMembers(own int64) int64 {
 	var now electing.Remaining
 	c.writeActivity("核对现任成员", countActivities.CountMembers, &now, c.filing.Case)
@@ -59,13 +61,13 @@ func (c Case) countMembers(own int64) int64 {
 	return own
 }
 
-// announceVacancy publishes the vacancy, and opens a by-election if too few members are left. It returns the text to append to
-// the case's result.
-func (c Case) announceVacancy(community string, left int64, paper func(follows string) procedure.Posted) string {
+// announceVacancy publishes the notice of a vacancy, and opens a by-election if too few members are left. It returns the text to
+// append to the case's result. notice builds the notice from the sentence that says what follows.
+func (c Case) announceVacancy(community string, left int64, notice func(follows string) procedure.Posted) string {
 	if c.usesNewPath("members left by the record") { // others may have left since the case was filed
 		left = c.countMembers(left)
 	}
-	c.Post(paper(committee.VacancyNote(left, c.filing.Figures)))
+	c.Post(notice(committee.VacancyNote(left, c.filing.Figures)))
 	if !committee.IsTooSmall(left, c.filing.Figures) {
 		return ""
 	}

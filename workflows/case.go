@@ -47,7 +47,8 @@ func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing 
 	return c, nil
 }
 
-// openCase registers the case's update and signal handlers and emits its first event.
+// openCase creates the state of a case and registers its update and signal handlers. It emits CaseStarted, or restores the saved
+// state if the case has continued as new.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
 	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
 		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*sentCopy{}, seen: map[string]procedure.Receipt{}}
@@ -95,6 +96,7 @@ func (f *caseState) followClock(ctx workflow.Context) {
 	}
 }
 
+// setClock replaces the mapping from engine time to case time, which makes every wait reset its timer.
 func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
 
 // receiveClock applies a clock signal that arrived together with a command: update handlers run before other coroutines.
@@ -136,6 +138,7 @@ func (c Case) Together(work ...func(Case)) {
 	c.runLanes(lanes, work)
 }
 
+// runLanes runs work[i] on lanes[i], all concurrently, and waits for all of them.
 func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	left := len(work)
 	for i, piece := range work {
@@ -169,7 +172,8 @@ func (c Case) Each(units []string, work func(c Case, unit string)) {
 	c.Together(pieces...)
 }
 
-// Await waits for a condition or until w.Until (nil: no date). It always records what the case waits for, on whom, and until when.
+// Await blocks until enough is true or w.Until has come (nil: no date). It records the beginning and the end of the wait, so that
+// pages show what the case waits for. It records nothing if enough is true already.
 func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	if c.isOver() || enough() {
 		return
@@ -256,7 +260,7 @@ func (c Case) Enter(row procedure.Registered) {
 	}
 }
 
-// Forbid ends the initiator's right to withdraw.
+// Forbid makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
 func (c Case) Forbid() { c.irrevocable = true }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
@@ -269,7 +273,8 @@ func (c Case) Approve() {
 // OnAmend registers the function that applies the facts of a corrected application (补正).
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
-// applyCorrection replaces the case's facts by those of a corrected application, and returns the event's payload for it.
+// applyCorrection replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
+// event. If the facts cannot be decoded, it fails the case and returns nil.
 func (f *caseState) applyCorrection(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
 	facts, err := f.applyFacts(a.Facts)
@@ -292,7 +297,7 @@ func (f *caseState) applyCorrection(cmd procedure.Command, at procedure.Stage) *
 		Community: community, Part: a.Part}
 }
 
-// Ask sets what this case's outcome demands of the case that it is about.
+// Ask sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender after an upheld 质疑.
 func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
 
 // Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
@@ -305,12 +310,14 @@ func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command 
 	}
 }
 
-// Close records how the case ended and finishes the workflow. An earlier outcome, such as a withdrawal, takes precedence over the arguments.
+// Close ends the case with a state and a sentence, as CloseWith does. The workflow must return its results.
 func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome, error) {
 	return c.CloseWith(procedure.Outcome{State: state, Result: result})
 }
 
-// CloseWith is Close for an outcome that has more than a state and a sentence.
+// CloseWith ends the case: it closes the open tasks and clocks, records the outcome and signals it to the linked cases. An earlier
+// outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of OnAbort then runs. If the case has failed,
+// it only returns that error.
 func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	c.awaitAmendmentConsequences()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
@@ -359,7 +366,8 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	return *c.outcome, err
 }
 
-// handlersFinished reports whether no command is under way. In a journalled case, those that wait for their turn are the driver's.
+// handlersFinished reports whether no command is being applied. In a journalled case, queued commands do not count: the driver
+// answers them.
 func (c Case) handlersFinished() bool {
 	if j := c.journal(); j != nil {
 		return !j.acting
@@ -425,6 +433,7 @@ func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.
 	return p, err == nil
 }
 
+// runPlanActivity completes r with the case's own data, and runs the activity that resolves holders and deadlines.
 func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
 	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
 	r.AsOf = f.asOf

@@ -126,7 +126,8 @@ func stageNames(steps []Step) []string {
 	return names
 }
 
-// withKeptAnswers repeats round r with all its answers but the one that was taken back.
+// withKeptAnswers returns the option with which a stage is asked again and keeps the answers of round r, except one that was
+// taken back.
 func withKeptAnswers(r *round) Option {
 	var kept []*task
 	for _, t := range r.tasks {

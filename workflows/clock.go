@@ -64,6 +64,7 @@ func (k *clock) due() (*time.Time, string, bool) {
 	return new(k.deadline.Due), k.deadline.Day.String(), k.deadline.Provisional
 }
 
+// runningClock returns the clock with this name that has not been stopped, or nil. It may be paused.
 func (f *caseState) runningClock(name string) *clock {
 	if name == "" {
 		return nil
@@ -83,12 +84,13 @@ func (c Case) addClock(name, title string, basis procedure.Basis, d calendar.Dea
 	return k
 }
 
-// Start starts a clock of the case that stages run on (审批时限).
+// Start starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
 func (c Case) Start(name, title string, span procedure.Span, basis procedure.Basis) *clock {
 	return c.startClockFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
-// startClockFrom starts a clock that counts from anchor. With longest, its end is a legal maximum and stays on a day off.
+// startClockFrom is Start for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
+// does not move to the next working day.
 func (c Case) startClockFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *clock {
 	if c.isOver() {
 		return nil
@@ -157,7 +159,7 @@ func (c Case) applyDeadline(k *clock, p activities.Plan, by procedure.Actor, com
 	c.redateTasks(c.ctx, k, k.isPaused())
 }
 
-// Stop ends a clock: its duty is fulfilled.
+// Stop stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped.
 func (c Case) Stop(k *clock) { c.stopClock(c.ctx, k) }
 
 func (f *caseState) stopClock(ctx workflow.Context, k *clock) {

@@ -98,6 +98,7 @@ const (
 	resultChecked = "result-checked" // no result is settled over an objection, or on one person's word
 )
 
+// countRollImports increments *c.rolls for each signal that a new version of the roll was imported. It never returns.
 func (c consentCase) countRollImports(ctx workflow.Context) {
 	for imported := openInbox(ctx, procedure.RollSignal); ; {
 		imported.Receive(ctx, nil)
@@ -113,8 +114,8 @@ func (c consentCase) requireReadySince(change string, shown *time.Time) Option {
 	return requirePollReady(shown)
 }
 
-// requirePollReady refuses an answer until its precondition is met. The API offers answers by the same check. shown points to the
-// start of the roll's display, or is nil.
+// requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition (Option.Requires). The
+// API offers answers by the same check. shown points to the start of the roll's display, or is nil.
 func requirePollReady(shown *time.Time) Option {
 	return Provided(func(k Case, stage string, a procedure.Answer) error {
 		asked, _ := k.def.Stage(stage)
@@ -127,6 +128,7 @@ func requirePollReady(shown *time.Time) Option {
 	})
 }
 
+// pollTerms returns the question, rule and settings with which the case's poll is created.
 func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter
 	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
@@ -153,6 +155,7 @@ func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
 	return answer
 }
 
+// rejectBeforeVote voids the poll and closes the case as rejected, with why as its result.
 func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
 	c.Report(procedure.VoteResult{Void: true})
@@ -186,7 +189,8 @@ func (c consentCase) prepareRoll() {
 	}
 }
 
-// showRoll puts the roll on display until its days are over, or a corrected one has come.
+// showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version. checked
+// is the result of the version gate rollChecked; without it the notice has no figures.
 func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	if !checked {
@@ -203,7 +207,7 @@ func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	c.awaitDisplay(k, corrected)
 }
 
-// freezeRoll freezes the roll and publishes that, or returns what must be corrected first.
+// freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it returns the reason.
 func (c consentCase) freezeRoll() string {
 	var f ballot.Frozen
 	c.writeActivity("冻结清册", pollActivities.FreezeRoll, &f, c.filing.Case)
@@ -225,9 +229,9 @@ func (c consentCase) announceVote() *procedure.Dates {
 	var k *clock
 	if c.usesNewPath(noticeDated) {
 		d := c.fixVoteDates()
-		paper, err := c.matter.VoteNotice(d.Dates, d.Disclosure)
+		notice, err := c.matter.VoteNotice(d.Dates, d.Disclosure)
 		c.fail(err)
-		c.Show(paper, span, basis)
+		c.Show(notice, span, basis)
 		if d.Voting != nil {
 			dates = &d.Dates
 		}
@@ -235,9 +239,9 @@ func (c consentCase) announceVote() *procedure.Dates {
 			k = c.addClock("notice", "表决公告", basis, d.Notice, nil)
 		}
 	} else {
-		paper, err := c.matter.UndatedVoteNotice(c.lastDay("表决公告", span))
+		notice, err := c.matter.UndatedVoteNotice(c.lastDay("表决公告", span))
 		c.fail(err)
-		c.Show(paper, span, basis)
+		c.Show(notice, span, basis)
 	}
 	for _, seat := range c.matter.SeatsToInform() {
 		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
@@ -249,6 +253,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 	return dates
 }
 
+// fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
 func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.filing.Figures)
 	c.fail(err)
@@ -285,7 +290,8 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	return t
 }
 
-// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count.
+// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of the version
+// gate resultChecked, and only selects the task's subject.
 func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	t := c.countPoll()
 	if t.Why != "" {
@@ -299,6 +305,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	return t
 }
 
+// showDecision publishes a notice with the display period of a result, without waiting for it. title follows the matter's title.
 func (c consentCase) showDecision(what, title, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
@@ -319,7 +326,8 @@ func (c consentCase) holdResidentsMeeting() bool {
 	return passed
 }
 
-// runProject runs the permit, the works with their disclosures, the accounts and, for a residents' matter, their appraisal.
+// runProject runs the permit, the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then
+// closes the case.
 func (c consentCase) runProject() (procedure.Outcome, error) {
 	if c.askOrganiser(consent.Permit) == procedure.Abandon {
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")

@@ -18,11 +18,11 @@ type secondEntry struct {
 	ended  bool             // the ledger is closed
 }
 
-// end closes the task, and opens no other.
+// end makes the open task for the second entry close, and prevents further ones.
 func (s *secondEntry) end() { s.holder, s.ended = procedure.Holder{}, true }
 
-// receiveSheets opens, moves and closes the task of the second entry as procedure.SheetSignal says. It does nothing before the first
-// signal, so it needs no version check.
+// receiveSheets opens, moves and closes the task for the second entry of paper ballots, as each procedure.SheetSignal says. It
+// never returns. It does nothing before the first signal, so it needs no version check.
 func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
 	for signals := openInbox(ctx, procedure.SheetSignal); ; {
 		var holder procedure.Holder

@@ -55,8 +55,8 @@ func (c conventionCase) holdAssembly() {
 // displayNotice publishes a notice and waits for its display period.
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
-	title, paper := c.matter.Paper(what)
-	paper.Until = c.lastDay(title, span)
-	c.Show(paper, span, basis)
+	title, notice := c.matter.Paper(what)
+	notice.Until = c.lastDay(title, span)
+	c.Show(notice, span, basis)
 	c.AwaitDisplay(what, title, span, basis)
 }

@@ -10,9 +10,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Journalled returns the workflow to register for a procedure. It runs the case through a journal, so that the case takes one command at a
-// time, can be rebuilt from its record, and continues as new before it reaches a limit of Temporal. A run that an earlier release began
-// stays as it was.
+// Journalled wraps a procedure's workflow for registration. The result runs the case through a journal, so that the case takes one
+// command at a time, can be rebuilt from its record, and continues as new before it reaches a limit of Temporal. A run that an
+// earlier release began goes on without a journal.
 func Journalled(carry Func) Func {
 	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 		if workflow.GetVersion(ctx, "journal", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
@@ -51,7 +51,8 @@ type driver struct {
 	nextRun    *newRun // nil until the run is ending
 }
 
-// drive replays a script up to the recorded event head, and then runs the case.
+// drive runs the workflow carry as a journalled case until it ends or continues as new. It first replays script, which must lead
+// to the last recorded event, head.
 func drive(root workflow.Context, carry Func, filing procedure.Filing, head int64, script Script) (procedure.Outcome, error) {
 	ctx, cancel := workflow.NewDisconnectedContext(root) // a cancellation reaches the case as a move
 	defer cancel()
@@ -116,7 +117,8 @@ func (d *driver) run(ctx workflow.Context) error {
 	}
 }
 
-// advance does the next thing that can be done now, and reports whether there was one.
+// advance takes one step: it replies to a command, prepares continue-as-new, or applies the next input or command. It reports
+// whether there was anything to do.
 func (d *driver) advance(ctx workflow.Context) bool {
 	if d.nextRun != nil {
 		return false
@@ -143,7 +145,7 @@ func (d *driver) applyInput(ctx workflow.Context, m Move) {
 	d.apply(ctx, m)
 }
 
-// nextMove returns the next input that is no command.
+// nextMove removes and returns the next input that is no command: the result of a call, a signal, or a timer that is due.
 func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	for len(d.results) > 0 {
 		m := d.results[0]
@@ -163,6 +165,7 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	return Move{}, false
 }
 
+// isFinished reports whether the case's workflow has returned for good, and has no signal to send and no command to answer.
 func (d *driver) isFinished() bool {
 	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0

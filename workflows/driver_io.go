@@ -16,6 +16,7 @@ var caseSignals = []string{
 	procedure.CalendarSignal, procedure.FamilySignal, procedure.JoinSignal, procedure.RollSignal, procedure.SheetSignal,
 }
 
+// hasSignals reports whether a signal or the workflow's cancellation waits to be received.
 func (d *driver) hasSignals(ctx workflow.Context) bool {
 	waiting := func(name string) bool { return workflow.GetSignalChannel(ctx, name).Len() > 0 }
 	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) || d.root.Err() != nil && !d.cancelled

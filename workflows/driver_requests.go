@@ -34,6 +34,7 @@ func (d *driver) validateRequest(cmd procedure.Command) error {
 	return d.kase.validateUpdate(cmd)
 }
 
+// queueRequest is the update handler. It queues a command by the time at which the API accepted it, and blocks until its reply.
 func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	r := &request{command: cmd}
 	place := len(d.requests)
@@ -51,7 +52,8 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 // isReady reports whether every earlier input has had its effects.
 func (d *driver) isReady() bool { return !d.acting && d.kase.isIdle() }
 
-// takeRequest gives the case the next command, if it is ready for one.
+// takeRequest takes the next queued command if the case is ready for one, and reports whether it did. It refuses an invalid
+// command, repeats the receipt of a known one, and applies any other.
 func (d *driver) takeRequest(ctx workflow.Context) bool {
 	if len(d.requests) == 0 || d.requests[0].taken || !d.isReady() {
 		return false
@@ -92,6 +94,7 @@ func (d *driver) sendReply() bool {
 	return true
 }
 
+// finishRequest removes the first queued command, and lets its update handler return reply and err.
 func (d *driver) finishRequest(reply procedure.Reply, err error) {
 	r := d.requests[0]
 	d.requests = d.requests[1:]

@@ -13,8 +13,8 @@ type newRun struct {
 	moves  []Move // none after a checkpoint
 }
 
-// prepareNewRun moves towards continue-as-new when that is wanted, and reports whether it has done anything. The case is first asked
-// for a checkpoint. If it gives none now, the new run replays the journal, and the case gives one when it can.
+// prepareNewRun takes the next step towards continue-as-new when that is wanted, and reports whether it has done anything. The case
+// is first asked for a checkpoint. If it cannot save one now, the new run replays the journal, and the case saves one when it can.
 func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	replying := len(d.requests) > 0 && d.requests[0].taken
 	if replying {

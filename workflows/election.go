@@ -43,7 +43,8 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
-// holdElection runs the ballots and returns the last result. It sets a new day if turnout was too low or the day was missed.
+// holdElection prepares and runs the ballots, and returns the last result. If turnout was too low or the day was missed, it has a
+// new day set and starts again.
 func (c electionCase) holdElection() (elected procedure.Counted) {
 	for n, first := 1, true; !c.isOver(); first = false {
 		if c.preparePoll(first) { // on another day the same people stand
@@ -88,6 +89,7 @@ type pollState struct {
 	ballot   ballotState
 }
 
+// newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
 	c.boxes = k.watchBoxes(func() *election.Decided { return matter.Decided })
@@ -114,6 +116,7 @@ func (c electionCase) postNotices(stage string, answer procedure.Answer) {
 	c.postNoticesWithResult(stage, answer, "")
 }
 
+// postNoticesWithResult is postNotices for notices that quote a ballot's result.
 func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
 		if !n.Added || c.usesNewPath("notice-"+n.What) {
@@ -180,7 +183,8 @@ func (c electionCase) aboutNominees() Option {
 	return About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
 }
 
-// awaitNominations keeps the nominations open until the last day that their notice has announced.
+// awaitNominations waits until the last day for nominations that the notice has announced. Meanwhile it keeps a task open for
+// entering further nominations.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
 	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath("nomination window") {
@@ -201,6 +205,7 @@ func (c electionCase) awaitNominations() {
 		})
 }
 
+// preselect has a pre-selection (预选) held and published if there are too many nominees.
 func (c electionCase) preselect() {
 	if c.matter.Crowded {
 		c.postNotices(election.Preselection.Name, c.decideByPlan(election.Preselection))
@@ -216,6 +221,7 @@ func (c electionCase) publishFinalList() {
 	c.postNotices(election.Final.Name, procedure.Submit)
 }
 
+// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result.
 func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
@@ -298,8 +304,8 @@ func (c electionCase) runBallots(n int) (procedure.Counted, int) {
 	return procedure.Counted{}, n
 }
 
-// reviewResult asks the street to file the result, and names the doubts. Certifying a winner who is not on the roll needs a
-// reason.
+// reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
+// Accepting a winner who is not on the roll needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
 	stage, doubts := election.Review, []string{}
 	if n := c.poll.unlisted; n > 0 {
@@ -312,8 +318,9 @@ func (c electionCase) reviewResult() procedure.Answer {
 	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))
 }
 
-// arrangeNextBallot publishes the day of another ballot. Where it has too few candidates, people can be nominated first. It returns false
-// when the last result is outdated before that.
+// arrangeNextBallot has the day of another ballot set, and publishes it. last is the day from which its period counts. If short
+// says that it has too few candidates, people can be nominated first. It returns false if a withdrawal outdates the last result
+// meanwhile.
 func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	if last != c.matter.Day && c.usesNewPath("another ballot is due from the election day") {
 		last = c.matter.Day

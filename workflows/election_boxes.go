@@ -22,7 +22,7 @@ type boxState struct {
 	pending int          // how many of them are not yet applied to the ballot
 }
 
-// watchBoxes registers the consequences of the amendments for polling stations.
+// watchStations returns the state of the polling stations, and has each amendment about a station published and applied to it.
 func (c Case) watchBoxes(decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided}
 	for _, stage := range election.IncidentStages() {
@@ -71,7 +71,8 @@ func (b *boxState) watchDecisions() func() bool {
 	return func() bool { return b.made != before }
 }
 
-// awaitBoxes waits until no station is suspended and the last day of voting has come. It returns that day.
+// awaitStations has suspended polling stations ruled on, and waits until the last day of voting at any station has come. It
+// returns that day.
 func (c paperVote) awaitBoxes() calendar.Date {
 	b := c.boxes
 	for !c.isOver() {

@@ -18,7 +18,8 @@ type ballotState struct {
 	unvetted    int        // how many write-in winners have not been vetted
 }
 
-// watchCandidates registers the consequences of a withdrawal on or after a polling day. The main lane corrects the result.
+// watchCandidates registers what follows when a candidate withdraws on or after a polling day: a notice, and the cancellation of
+// the ballot if no ballot paper has been handed out. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
@@ -106,8 +107,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	return voided
 }
 
-// takeLacking reports whether the last answer has left too few candidates. It clears the flag, because an answer without the form
-// does not replace the facts.
+// takeLacking reports whether the last answer has left too few candidates, and clears that flag: an answer without the form does
+// not replace the facts.
 func (c electionCase) takeLacking() (few bool) {
 	few, c.matter.Lacking = c.matter.Lacking, false
 	return few

@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// applyNewDay carries out the amendment that moves the election day. Announced periods keep their days.
+// applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks, and has an
+// outdated roll and the polling arrangements published again. Announced periods keep their days.
 func (c electionCase) applyNewDay() {
 	c.poll.pending++
 	defer func() { c.poll.pending-- }()
@@ -24,7 +25,7 @@ func (c electionCase) applyNewDay() {
 		})
 }
 
-// redatePlanned gives every open task that is due on a day of the plan its new day.
+// redatePlanned moves the deadline of each open task that is due on a day of the election plan to that step's new day.
 func (c electionCase) redatePlanned() {
 	for _, t := range c.liveTasks() {
 		k, day := t.round.clock, c.matter.Due(t.round.stage.Name)
@@ -79,7 +80,8 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	return inTime
 }
 
-// publishArrangements publishes the polling places and the proxies. Both name the day, so they are published again if it moves.
+// publishArrangements has the polling places and the proxies entered, and publishes them. Both notices name the election day, so
+// this is repeated if the day moves meanwhile.
 func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
 	for again := true; again && !c.isOver(); {
@@ -145,14 +147,15 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	return inTime
 }
 
-// votesAfterShortage reports whether people vote on a polling day that began with too few candidates. Elections of earlier releases lack
-// the figure, and do.
+// votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few candidates. It is
+// true for elections of earlier releases, which lack that rule.
 func (c electionCase) votesAfterShortage() bool {
 	choice, set := c.filing.Figures[election.ShortageFigure]
 	return !set || choice == election.SameDay || !c.usesNewPath("a shortage on the polling day")
 }
 
-// handleWithdrawals replaces each candidate who withdraws, by the next in order or a further nomination, until late is true.
+// handleWithdrawals keeps a task open for candidates' withdrawals until late is true. It publishes each withdrawal, and has further
+// people nominated if too few candidates remain.
 func (c electionCase) handleWithdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
 		c.postNotices(election.StandDown.Name, procedure.Submit)
@@ -166,7 +169,7 @@ func (c electionCase) handleWithdrawals(late func() bool) {
 	}
 }
 
-// handleEarlyWithdrawals is the code path of older histories, in which withdrawals ended some days before the poll.
+// handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code path of older histories.
 func (c electionCase) handleEarlyWithdrawals() {
 	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
 	if c.today().After(last) {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
+// endWhenVoid registers the handler that ends the election as void when a ruling annuls it.
 func (c electionCase) endWhenVoid() {
 	c.OnDemand(election.Annul, func(by string) {
 		c.Report(procedure.VoteResult{Void: true})
@@ -15,7 +16,7 @@ func (c electionCase) endWhenVoid() {
 	})
 }
 
-// recount counts the last ballot again, after its result was announced.
+// recount has the sheets of ballot n entered, counted and witnessed again after its result was announced, and returns the result.
 func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
 	c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, n)
 	return c.countBallot(n, kind, c.today())
@@ -47,7 +48,8 @@ func (c electionCase) prepareRepeat() {
 	c.publishFinalList()
 }
 
-// repeatFromCommittee repeats every step but the audit of the outgoing chair.
+// repeatFromCommittee prepares a repeated election from the choice of the election committee to the list of candidates. Only the
+// audit of the outgoing chair is not repeated. A partial repeat is prepared as a by-election.
 func (c electionCase) repeatFromCommittee() {
 	if c.matter.Partial {
 		c.prepareByElection()

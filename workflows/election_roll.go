@@ -10,6 +10,7 @@ import (
 // electorateActivities names the activities of a voters' roll by method; its value is never used.
 var electorateActivities *electorate.Activities
 
+// registerVoters waits until the registration of voters has ended, and then calls publishRoll.
 func (c electionCase) registerVoters() {
 	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
 		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
@@ -20,6 +21,8 @@ func (c electionCase) registerVoters() {
 	c.publishRoll()
 }
 
+// publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the last days for
+// objections and for their answers.
 func (c electionCase) publishRoll() {
 	answer := c.decideByPlan(election.Roll)
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
@@ -54,6 +57,7 @@ func (c electionCase) renewRoll() {
 	c.roll.renewing = false
 }
 
+// republishRoll reopens the voters' roll, has it published again, and hears the objections to it.
 func (c electionCase) republishRoll() {
 	kept := c.usesNewPath("voters' roll")
 	if kept {
@@ -69,8 +73,8 @@ func (c electionCase) republishRoll() {
 	}
 }
 
-// hearRollObjections waits out the period for objections to the roll, and has them answered. If the roll becomes outdated
-// meanwhile, they are answered with those to the next roll.
+// hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and makes the roll
+// final. It returns early if the roll becomes outdated: the objections are then answered with those to the next roll.
 func (c electionCase) hearRollObjections() {
 	c.roll.hearing = true
 	defer func() { c.roll.hearing = false }()
@@ -96,7 +100,8 @@ func (c electionCase) hearRollObjections() {
 	}
 }
 
-// isRollCorrected reports whether the roll differs from the one that was published. Then a notice says so, whatever the answer (art. 17).
+// isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art. 17). It also
+// stores the current number of voters in c.matter.OnRoll.
 func (c electionCase) isRollCorrected() bool {
 	var changes electorate.Changes
 	c.fail(readActivity(c.ctx, "核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))

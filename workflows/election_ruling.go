@@ -22,6 +22,7 @@ type rulingCase struct {
 	matter *ruling.Facts
 }
 
+// openRuling opens the case of a complaint against an election or of its annulment. The case is irrevocable from the start.
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
 	var matter ruling.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
@@ -33,6 +34,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return rulingCase{k, &matter}, nil
 }
 
+// decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
 	for _, n := range c.matter.Papers(stage.Name, answer, c.filing.Figures) {
@@ -88,7 +90,8 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.Close(procedure.Completed, c.carryOutAnnulment())
 }
 
-// carryOutAnnulment ends an election that is wholly void, and has the void part repeated. It returns the case's result.
+// carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or by-election. It
+// returns the text of this case's result.
 func (c rulingCase) carryOutAnnulment() string {
 	c.recordEvents(c.ctx) // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {

@@ -102,8 +102,8 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	return child
 }
 
-// Repeat gives the last answer that came with a form in a child too, and returns why the child refused it, or "". A zero by means
-// the user who gave that answer.
+// Repeat submits this case's last answer that came with a form to a stage of a child too, in the name of by. It returns why the
+// child refused it, or "". A zero by means the user who gave that answer.
 func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
 	if c.isOver() {
 		return ""
@@ -118,6 +118,7 @@ func (c Case) notifyLinkedCase(number string, news procedure.FamilyNews) {
 	_ = sendSignal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
+// precedingSibling returns the number of the sibling case that this one follows (Subcase.After), or "".
 func (c Case) precedingSibling() string {
 	if c.filing.Parent == nil {
 		return ""
@@ -125,7 +126,8 @@ func (c Case) precedingSibling() string {
 	return c.filing.Parent.After
 }
 
-// Result waits until a child has ended and returns its outcome.
+// Result waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil or was refused, or
+// if this case is over.
 func (c Case) Result(child *procedure.Child) procedure.Outcome {
 	if child == nil || child.Case == "" {
 		return procedure.Outcome{}
@@ -165,6 +167,7 @@ func notifyNextSibling(ctx workflow.Context, before, next *procedure.Child) {
 	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
+// receiveFamily starts the coroutine that applies the signals of linked cases, unless it is running already.
 func (c Case) receiveFamily() {
 	if c.news != nil {
 		return
@@ -219,8 +222,8 @@ func (c Case) linkFiledCase(j procedure.Joining) {
 	c.emit(c.ctx, procedure.ChildOpened, j.By, "", child)
 }
 
-// Join links this case to the case that it is about, and says whether that case is on hold. It may be called again. It is ignored
-// if that case has ended.
+// Join registers this case as a child of the case that it was filed about, such as a 质疑 with its purchase. holds puts that case
+// on hold; a later call can release it. The signal is ignored if that case has ended.
 func (c Case) Join(holds bool) {
 	if c.isOver() || c.filing.Parent == nil {
 		return
@@ -230,14 +233,16 @@ func (c Case) Join(holds bool) {
 	c.notifyLinkedCase(c.filing.Parent.Case, news)
 }
 
-// Demand asks the case that this one is about to act now, where Ask waits for the end of this one. It is ignored if that case has ended.
+// Demand signals the parent case to run its OnDemand handler for answer now; Ask takes effect only when this case ends. The signal
+// is ignored if the parent has ended.
 func (c Case) Demand(answer procedure.Answer) {
 	if !c.isOver() && c.filing.Parent != nil {
 		c.notifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 
-// OnDemand registers the consequence of a Demand. It gets the number of the demanding case, and must not block.
+// OnDemand registers follow to run when a linked case calls Demand with answer, or ends after Ask. follow gets that case's number,
+// and must not block.
 func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
 	if c.demands == nil {
 		c.demands = map[procedure.Answer]func(string){}
@@ -246,6 +251,7 @@ func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
 	c.receiveFamily()
 }
 
+// handleChildEnd records a child's outcome, or stores it for Launch if the child has ended before it was recorded as opened.
 func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	for _, child := range c.children {
 		if child.Case == n.Case {
@@ -259,7 +265,7 @@ func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	c.early[n.Case] = n.Outcome
 }
 
-// Report stores the result of a vote for the parent case, if that is defined as data.
+// Report sets the vote's result that is sent to the parent case when this case ends. Only a parent defined as data gets it.
 func (c Case) Report(r procedure.VoteResult) {
 	if parent := c.filing.Parent; !c.isOver() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r

@@ -65,7 +65,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 type flowCase struct {
 	Case
 	flow   *flow.Definition
-	text   *json.RawMessage // of the definition
+	text   *json.RawMessage // the definition's JSON, for checkpoints
 	matter *flow.Facts
 	sets   *flow.Sets
 	group  *laneGroup // the group of parallel lanes that this lane is in; nil: none
@@ -93,6 +93,7 @@ func (c flowCase) usesNewPathFromNow(change string) bool {
 	return true
 }
 
+// formValues returns the current values of the form and the case's communities. The fields of lanes are empty: see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
 	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...)
 }
@@ -103,7 +104,8 @@ type answeredStep struct {
 	round *round
 }
 
-// walk runs the lines of a frame until its list ends or is left. A restored frame resumes its current line.
+// walk runs the lines of a frame until its list ends or is left, and returns the final position. A frame that was restored from a
+// checkpoint resumes its current line.
 func (c flowCase) walk(f *frame) flow.Walk {
 	defer c.popFrame(f)
 	c.frame = f
@@ -174,8 +176,8 @@ func (c flowCase) beginLine(f *frame) bool {
 	return carried
 }
 
-// wouldSilenceConsent reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
-// versions that were published under an earlier checker stay in force.
+// wouldSilenceConsent reports whether letting a stage end unanswered would amount to consent, so that it must wait for its answer.
+// The checker refuses such a line, but versions that were published under an earlier checker stay in force.
 func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
 	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow("flow-silence")
 }
@@ -227,6 +229,7 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, a
 	return c.runRoundAfter(led, stage, append(opts, func(a *askOptions) { a.round = &c.frame.round })...)
 }
 
+// resumeStage waits for the answer of the round that was open at a checkpoint, and returns the round; nil if the case is over.
 func (c flowCase) resumeStage() *round {
 	r := c.frame.round
 	r.moot = c.isLaneCancelled
@@ -236,6 +239,7 @@ func (c flowCase) resumeStage() *round {
 	return r
 }
 
+// flowResult converts the round's answer, assignees and return into the input of flow.Definition.Advance.
 func (r *round) flowResult() flow.Result {
 	result := flow.Result{Answer: r.answer}
 	if named := r.namedAssignees(); named != nil {

@@ -61,7 +61,8 @@ type savedFlowRound struct {
 	Answers []procedure.Answer `json:"answers"`
 }
 
-// checkpointWhenLong continues the case in a new run at the first moment at which it should, and its state can be saved.
+// checkpointWhenLong waits until the history is long, or an unjournalled case has too many lanes, and the state can be saved. It
+// then saves a checkpoint and continues the case in a new run.
 func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 	c.Case = Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 	for workflow.Await(ctx, func() bool { return (c.isHistoryLong() || c.outgrowsSearch()) && c.canSave() }) == nil {
@@ -80,7 +81,7 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 // maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has failed at twenty.
 const maxSearchableWalks = 8
 
-// outgrowsSearch reports whether the case has no journal, and too many lanes to be rebuilt without one.
+// outgrowsSearch reports whether the case has no journal, and too many lanes for recovery to find its inputs from its event log.
 func (c flowCase) outgrowsSearch() bool {
 	return len(c.frames.active) > maxSearchableWalks && !c.player.isPlaying() && c.ctx.Value(earlierRunKey{}) != nil
 }
@@ -99,8 +100,8 @@ func (c flowCase) prepareUnjournalledEnd() bool {
 	return c.recorded == c.seq && c.canSave()
 }
 
-// canSave reports whether every lane waits for a stage or a date. A display, a linked or joined case and a call to another system cannot be
-// saved.
+// canSave reports whether a checkpoint can be saved now: the case is idle, and every lane waits for a stage or a date. A display, a
+// linked or joined case and a call to another system cannot be saved.
 func (c flowCase) canSave() bool {
 	if c.isOver() || c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating || len(c.frames.active) == 0 {
 		return false
@@ -118,6 +119,7 @@ func (c flowCase) canSave() bool {
 	return !c.isAnyLaneWaking(func(*lane) bool { return true })
 }
 
+// saveCheckpoint returns the filing with which the next run starts. Its Resume holds the case's compressed state.
 func (c flowCase) saveCheckpoint() (procedure.Filing, error) {
 	s := flowCheckpoint{
 		Resume: c.saveCommon(), State: c.state, Sealed: c.irrevocable, Approved: c.approved, Amends: c.corrections, Amended: c.amended, AsOf: c.asOf,

@@ -5,6 +5,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
+// issueLetter records the letter of an `issue` line, with the case's number, today's date and the filing unit filled in.
 func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 	if c.isOver() {
 		return

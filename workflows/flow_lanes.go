@@ -10,7 +10,8 @@ import (
 // forSet says for which unit and period the fields of a round are filled in.
 func forSet(set procedure.Set) Option { return func(a *askOptions) { a.set = set } }
 
-// takeFilledFields stores the form that came with a round's answer, and returns the values of the lane's own fields.
+// takeFilledFields adds the numbers in the form that came with a round's answer to c.sets, and returns the values of the fields that
+// belong to the round's lane. It returns nil if no form came.
 func (c flowCase) takeFilledFields(r *round) flow.Values {
 	if r.facts == nil {
 		return nil

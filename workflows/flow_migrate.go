@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// position answers flow.PositionQuery. It changes nothing.
+// position returns where the case stands, with its open stages and running clocks. It handles flow.PositionQuery and changes nothing.
 func (c flowCase) position() (flow.Position, error) {
 	p := flow.Position{Version: c.filing.Version, Now: c.now(c.ctx), Filer: c.filing.Initiator.Role, Facts: *c.matter, Entered: *c.entered,
 		Suspended: c.suspended != nil, Joined: c.lead != ""}
@@ -70,7 +70,7 @@ func (c Case) checkMigrate(cmd procedure.Command) error {
 	return nil
 }
 
-// migrateTo moves the case to another version, or refuses and changes nothing.
+// migrateTo moves the case to the version of its definition that cmd carries, or returns a refusal and changes nothing.
 func (c flowCase) migrateTo(cmd procedure.Command) error {
 	if err := workflow.Await(c.ctx, c.isIdle); err != nil {
 		return err
@@ -110,7 +110,8 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	return nil
 }
 
-// adoptTrack moves the frames in progress to their tracks in the new version.
+// adoptTrack moves the frames in progress to their tracks in the new version. Each open round is either ended so that its stage is
+// asked again, or renewed and added to event.
 func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
 	f := c.frameOf(t)
 	if f == nil {
@@ -143,7 +144,7 @@ func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 	return answeredStep{flow.Walk{At: w.Path[n].At, Path: w.Path[:n:n], Known: s.from.Known, Aside: s.from.Aside}, s.round}
 }
 
-// renewRound gives an open round the texts and answers of the new version.
+// renewRound gives a frame's open round the texts and answers of the new version, and adds its tasks to event.
 func (c flowCase) renewRound(f *frame, event *procedure.Migrated) {
 	r, line := f.round, f.line()
 	stage := c.stageWithOfferedAnswers(line, f.values())

@@ -11,17 +11,17 @@ import (
 // Objections to a notice on display. Only definitions of format 2 take them, so no earlier history meets this code.
 
 // displayForObjections displays a notice and takes objections until its period ends. It returns Opposed or Unopposed.
-func (c flowCase) displayForObjections(name string, paper procedure.Posted, n flow.Notice) procedure.Answer {
+func (c flowCase) displayForObjections(name string, notice procedure.Posted, n flow.Notice) procedure.Answer {
 	span := c.registerSpan(*n.For)
-	paper.Until = c.lastDay(paper.Title, span)
-	paper.Objections = paper.Until
+	notice.Until = c.lastDay(notice.Title, span)
+	notice.Objections = notice.Until
 	if c.isOver() {
 		return flow.Unopposed
 	}
 	c.objections.Notice = fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1) // the id that Post gives it
-	c.objections.Until = c.parseDate(flow.Value{Is: paper.Until}).End()
-	c.Show(paper, span, n.Basis)
-	c.awaitDisplay(c.Start("display:"+name, paper.Title, span, n.Basis), never)
+	c.objections.Until = c.parseDate(flow.Value{Is: notice.Until}).End()
+	c.Show(notice, span, n.Basis)
+	c.awaitDisplay(c.Start("display:"+name, notice.Title, span, n.Basis), never)
 	c.objections.Notice = ""
 	if len(c.objections.Unanswered) > 0 {
 		return flow.Opposed

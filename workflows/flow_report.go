@@ -21,7 +21,8 @@ type joinState struct {
 	joinNews  *inbox
 }
 
-// applyAnswerEffects applies an answer that pays, revises the form or joins a case. before is the form as its stage saw it.
+// applyAnswerEffects applies what an answer does besides moving the case on. A payment makes the case irrevocable. A revision
+// recomputes the clocks and releases the joined cases. A join (并案) blocks in awaitLead. before is the form as the stage saw it.
 func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Values) {
 	if a != nil && a.Pays {
 		c.Forbid()
@@ -54,7 +55,8 @@ func (c flowCase) recomputeClocks(before flow.Values) {
 	}
 }
 
-// awaitLead waits, with the case's clocks paused, until the lead case ends this one or the two are separated.
+// awaitLead joins the case to the lead case (并案) and waits, with its clocks paused, until the lead case ends this one or the two
+// are separated.
 func (c flowCase) awaitLead(lead string) {
 	c.lead, c.leadLane = lead, c.lane
 	c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Into: lead})
@@ -85,6 +87,7 @@ func (c Case) undoJoin(by procedure.Actor, command, why string) {
 	c.markBusy(c.leadLane)
 }
 
+// signalJoin sends a JoinSignal to the case with this number. It fails if that case has ended.
 func (c Case) signalJoin(number string, change procedure.JoinChange) error {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
@@ -92,6 +95,7 @@ func (c Case) signalJoin(number string, change procedure.JoinChange) error {
 	return sendSignal(ctx, number, procedure.JoinSignal, news).Get(ctx, nil)
 }
 
+// receiveJoins starts the coroutine that applies the signals between joined cases (并案).
 func (c Case) receiveJoins() {
 	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
@@ -105,6 +109,7 @@ func (c Case) receiveJoins() {
 	})
 }
 
+// applyJoinSignals applies the pending JoinSignals. A lead case adds or removes a follower; a joined case is completed or released.
 func (c Case) applyJoinSignals() {
 	for n := (procedure.JoinNews{}); !c.isOver() && c.joinNews.ReceiveAsync(&n); {
 		follows := slices.Contains(c.followers, n.Case)
@@ -124,6 +129,7 @@ func (c Case) applyJoinSignals() {
 	}
 }
 
+// notifyFollowers signals a change to every case that is joined to this one.
 func (c Case) notifyFollowers(change procedure.JoinChange) {
 	for _, number := range slices.Clone(c.followers) {
 		_ = c.signalJoin(number, change)

@@ -54,6 +54,8 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 	return c.walkBranches(branches, lanes)
 }
 
+// walkBranches walks branches[i] on lanes[i], all concurrently, and returns the values that they set. If one jumps out of its list,
+// the others end, and the result names the line that it jumped to.
 func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 	f := c.frame
 	b := &laneGroup{outer: c.group}

@@ -69,6 +69,7 @@ func (c flowCase) registerSpan(p flow.Period) procedure.Span {
 	return procedure.Span{Figure: figure, Unit: p.Unit}
 }
 
+// parseDate returns the date in a value. An invalid date fails the case.
 func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	day, err := calendar.ParseDate(v.Is)
 	c.fail(err)
@@ -94,11 +95,13 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	}
 }
 
+// startClock starts a clock of the definition with the period that values select, and watches for its expiry.
 func (c flowCase) startClock(k flow.Clock, values flow.Values) {
 	c.watchClock(c.Start(k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis), k)
 }
 
-// watchClock applies a clock's consequences when it expires, as the case's version of the definition has them then.
+// watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
+// at once. The consequences are read from the version of the definition that the case has at that time.
 func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 	if k.Late == nil && k.Lapses == "" {
 		return
@@ -114,21 +117,22 @@ func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 	})
 }
 
-// publishNotice publishes a notice and waits for its display period, if any. Only one that takes objections has an answer.
+// publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed for a notice
+// that takes objections, and NoAnswer otherwise.
 func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) procedure.Answer {
-	paper := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
+	notice := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
 		Fill(func(name string) string { return values.Fill("{" + name + "}") })
 	if n.For == nil {
-		c.Post(paper)
+		c.Post(notice)
 		return procedure.NoAnswer
 	}
 	if n.Objections != "" {
-		return c.displayForObjections(name, paper, n)
+		return c.displayForObjections(name, notice, n)
 	}
 	span := c.registerSpan(*n.For)
-	paper.Until = c.lastDay(paper.Title, span)
-	c.Show(paper, span, n.Basis)
-	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.isLaneCancelled)
+	notice.Until = c.lastDay(notice.Title, span)
+	c.Show(notice, span, n.Basis)
+	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, notice.Title, span, n.Basis), c.isLaneCancelled)
 	return procedure.NoAnswer
 }
 
@@ -195,7 +199,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	return result
 }
 
-// beginPeriod waits for the end of the current period, and returns the frame of its lines.
+// beginPeriod waits for the end of the current period of an `every` line, and returns the frame for the lines that follow each period.
 func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
 	f := c.frame
 	if f.restored {
@@ -221,7 +225,7 @@ func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
 	return c.pushFrame(f.line().Every.Do, r.Known.With(c.flow.InitialLaneValues(f.line())...).With(round))
 }
 
-// resumeWait finishes the wait in which a restored line was, and reports whether the line was restored.
+// resumeWait reports whether the current line was restored from a checkpoint. If so, it first blocks until the line's wait ends.
 func (c flowCase) resumeWait() bool {
 	if !c.frame.takeRestored() {
 		return false

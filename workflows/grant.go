@@ -58,6 +58,7 @@ type grantFunds struct {
 	accepted    int             // funded projects that passed acceptance
 }
 
+// allocate reserves an amount of the budget for the proposal at a place of the ranking.
 func (p *grantFunds) allocate(place int, fen int64) {
 	p.taken[place] = true
 	p.unallocated -= fen
@@ -92,7 +93,8 @@ func (c grantCase) approveScheme() bool {
 	return answer == procedure.Agree
 }
 
-// collectProposals repeats the call until there are enough proposals or the head accepts fewer. It reports whether to go on.
+// collectProposals has the call published and the proposals screened, and repeats that until there are enough proposals or the
+// street's head accepts fewer. It returns false if the head gives up the call.
 func (c grantCase) collectProposals() bool {
 	for {
 		if c.Decide(grant.Notice) == procedure.Publish {
@@ -126,9 +128,9 @@ func (c grantCase) selectProjects() bool {
 			return false
 		}
 		const title = "拟资助名单公示"
-		paper := c.matter.Paper(grant.PaperList)
-		paper.Until = c.lastDay(title, grant.Display)
-		c.Show(paper, grant.Display, grant.Shown)
+		notice := c.matter.Paper(grant.PaperList)
+		notice.Until = c.lastDay(title, grant.Display)
+		c.Show(notice, grant.Display, grant.Shown)
 		c.AwaitDisplay(grant.PaperList, title, grant.Display, grant.Shown)
 		held = c.Decide(grant.Objections) == purchase.Hold
 	}
@@ -159,6 +161,7 @@ func (c grantCase) reviewProposals() procedure.Answer {
 	return c.Chain(step(grant.Review, true), step(grant.Selection, false), decision)
 }
 
+// runProjects starts the execution phase, opens a child case for each funded project, and waits until all have ended.
 func (c grantCase) runProjects() {
 	c.Phase(procedure.Executing, "名单已公布，逐个项目签订协议")
 	c.unallocated = c.matter.Budget
@@ -173,13 +176,14 @@ func (c grantCase) runProjects() {
 	c.Together(lanes...)
 }
 
+// launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
 	return c.Launch(Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment,
 		Form: map[string]any{"call": c.filing.Case, "place": place, "fen": fen}})
 }
 
-// followProject waits for a project's outcome. If its organisation declines, the next in rank follows if the budget allows. A
-// project that could not be opened is retried once a user has removed the cause.
+// followProject waits for a project's outcome and counts it. If its organisation declines, the money is offered to the next reserve
+// that the budget allows. A project that could not be opened is retried once a user has removed the cause.
 func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 	for {
 		by, which := c.clerk, About(fmt.Sprintf(grant.PlaceSubject, place))

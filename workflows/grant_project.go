@@ -64,7 +64,7 @@ func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) p
 	return c.Decide(s, append(opts, Until(c.isTerminated))...)
 }
 
-// payInstalment has an instalment paid. It opens no task unless the amount is positive.
+// payInstalment runs the payment stage s through ask, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
 func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
 	if fen > 0 && ask(s) == procedure.Paid {
 		*c.paid += fen

@@ -20,7 +20,8 @@ func toApplicationError(err error) error {
 	return err
 }
 
-// validateUpdate is the update validator. It changes nothing, and what it refuses leaves no trace in the history.
+// validateUpdate returns why a command is refused now, or nil. It is the update validator: it changes nothing, and what it refuses
+// leaves no trace in the history.
 func (c Case) validateUpdate(cmd procedure.Command) error {
 	if _, known := c.seen[cmd.ID]; known { // the same command again: the handler repeats its receipt
 		return nil
@@ -62,7 +63,8 @@ func (c Case) asHandler(ctx workflow.Context) Case {
 	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 }
 
-// runCommand applies a command at its turn, and waits until it has had its effects.
+// runCommand waits for a command's turn, applies it, and returns its receipt once the case is idle again. The receipt has no Seq
+// yet: see storeReceipt.
 func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(c.ctx)}
 	c.seen[cmd.ID] = r
@@ -207,6 +209,7 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	return nil
 }
 
+// resumeOrderedPauses applies ActResume: it resumes the clocks that an official has paused, unless the procedure also holds them.
 func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 	resumed := false
 	for _, k := range c.clocks {

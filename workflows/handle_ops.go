@@ -60,7 +60,7 @@ func laterOf(a, b time.Time) time.Time {
 	return b
 }
 
-// republish displays a notice again from now on. The day on which it is published does not count.
+// republish records a notice as displayed again (补公示), from now on for cmd.Days days. The day of publication does not count.
 func (c Case) republish(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1),

@@ -26,6 +26,7 @@ func (t *task) countUrges(day calendar.Date) int {
 	return n
 }
 
+// actOnTask applies a validated command to its task, or marks a copy (抄送) as read.
 func (c Case) actOnTask(cmd procedure.Command) error {
 	if p := c.copies[cmd.Task]; p != nil {
 		if !p.read {
@@ -96,7 +97,8 @@ func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	return c.checkCommand(cmd)
 }
 
-// moveTask gives a task to another holder, or to a new user in the same post.
+// moveTask gives a task to another holder, or to a new user in the same post, and records that. A missed deadline stays with the
+// former holder, and the new holder of an overdue task gets a deadline of their own.
 func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.releaseHolder(c.ctx, t)
 	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
@@ -143,7 +145,8 @@ func (c Case) blockTask(t *task) {
 
 var blockedText = map[string]string{addedBefore: "等加签人先办理", addedAfter: "等主办人先办理"}
 
-// takeBack undoes an answer. If its round is still open the task reopens; otherwise the whole step is repeated.
+// takeBack undoes an answer (撤回). If its round is still open the task reopens; otherwise the next step ends, and the answer's stage
+// is asked again.
 func (c Case) takeBack(t *task, cmd procedure.Command) {
 	own := c.isAwaitingAnswers(t.round)
 	c.reopenTask(t, "撤回决定", cmd.Actor, cmd.ID)
@@ -187,7 +190,8 @@ func (c Case) revokeLaterTurns(t *task) {
 	r.waiting = append(again, r.waiting...)
 }
 
-// applyAnswer records the answer to a task. A helper's answer returns the task to its owner.
+// applyAnswer records the answer to a task, applies the corrected form that came with it, and wakes the round. A helper's answer
+// only returns the task to its owner. An objection by a signer added afterwards reopens the original task, unless it is a veto.
 func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.owner != nil {
 		owner := *t.owner

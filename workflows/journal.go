@@ -36,7 +36,7 @@ type journal struct {
 
 	acting  bool // a command has not had all its effects yet
 	receipt procedure.Receipt
-	refusal error // of the last command
+	refusal error // why the last command was refused, or nil
 }
 
 func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *journal {
@@ -91,6 +91,7 @@ func (j *journal) apply(ctx workflow.Context, m Move) {
 	}
 }
 
+// lastSeq returns the sequence number of the case's last event, also before the workflow has opened the case.
 func (j *journal) lastSeq() int64 {
 	switch {
 	case j.kase.caseState != nil:
@@ -111,6 +112,7 @@ func (j *journal) startCase() {
 	}
 }
 
+// startCommand applies a command on a coroutine of its own. When that ends, j.acting is false and j.receipt or j.refusal is set.
 func (j *journal) startCommand(cmd procedure.Command) {
 	j.acting = true
 	workflow.Go(j.ctx, func(ctx workflow.Context) {
@@ -126,7 +128,8 @@ func (j *journal) startCommand(cmd procedure.Command) {
 	})
 }
 
-// takeInputs returns the moves not yet attached to an event, without commands and definition, which the store already has.
+// takeInputs returns the moves that are not yet attached to an event, and marks them as attached. It replaces commands by their
+// ids and omits the definition's text, which the store already has.
 func (j *journal) takeInputs() *procedure.Inputs {
 	moves := slices.Clone(j.moves[j.attached:])
 	for i, m := range moves {
@@ -148,7 +151,8 @@ func (j *journal) takeInputs() *procedure.Inputs {
 	return inputs
 }
 
-// isNew is workflow.GetVersion for a journalled case. A change that a replayed move does not name was made after that move.
+// isNew reports whether a journalled case takes the new code path of a change, as workflow.GetVersion would, and notes that in the
+// current move. During a replay, a change that the moves do not name takes the old path.
 func (j *journal) isNew(ctx workflow.Context, change string) bool {
 	isNew, asked := j.changes[change]
 	if asked {
@@ -224,8 +228,8 @@ type SentSignal struct {
 	At time.Time
 }
 
-// Replay runs a case on the moves of its journal, with no side effect. The signals include those that the case has sent since its last
-// event, up to the case time now.
+// Replay runs a case on the moves of its journal, with no side effect, and returns the events and signals that it produces. The
+// signals include those that the case has sent since its last event, up to the case time now.
 func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []Move, now time.Time) (Replayed, error) {
 	var out Replayed
 	j := newJournal(ctx, carry, filing)

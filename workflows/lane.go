@@ -28,6 +28,7 @@ func (l *lane) newChild() *lane {
 	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l}
 }
 
+// newDetachedLane returns a new lane without a parent, for work beside the case's main flow, such as an amendment or a Watch.
 func (f *caseState) newDetachedLane() *lane {
 	f.detachedLanes++
 	return &lane{name: strconv.Itoa(1 + f.detachedLanes)}

@@ -21,7 +21,8 @@ type ownDeadline struct {
 	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
 }
 
-// usesOwnDeadlines is the version gate for tasks' own deadlines, which earlier releases did not have.
+// usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier releases had
+// no such deadlines.
 func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
 	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
 }
@@ -48,8 +49,8 @@ func (r *round) isSilencePostponed(now time.Time) bool {
 	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
 
-// releaseHolder records a missed deadline when the holder stops working on a task, and reports whether the holder was late. The
-// holder stays late if the task comes back.
+// noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if so stores
+// that in the round's clock, so that the holder stays late if the task comes back.
 func (f *caseState) releaseHolder(ctx workflow.Context, t *task) bool {
 	if t.state != taskOpen || t.unmanned || !t.isLate(f.now(ctx)) {
 		return false
@@ -67,7 +68,7 @@ func (f *caseState) releaseHolder(ctx workflow.Context, t *task) bool {
 	return true
 }
 
-// notePassedOn records that user passed on a late task that belonged to the holder as.
+// notePassedOn stores that a user has passed on a late task, and the holder (post) for which the user acted.
 func (k *clock) notePassedOn(user string, as procedure.Holder) {
 	if k.missedIn == nil {
 		k.missedIn = map[string]procedure.Holder{}
@@ -75,7 +76,8 @@ func (k *clock) notePassedOn(user string, as procedure.Holder) {
 	k.missedIn[user] = as
 }
 
-// inheritDelay keeps a user late who gets back by name a task that was late in the user's post.
+// inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their post. A user
+// thus cannot clear a delay by having the task transferred back by name.
 func (k *clock) inheritDelay(to procedure.Holder) {
 	if k == nil {
 		return
@@ -107,7 +109,8 @@ func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedur
 	return t.ownDeadlinePayload()
 }
 
-// resumeTask calls startHolderDeadline for a holder who could not act on the task until now, and records a new deadline.
+// resumeTask marks a task as one that its holder can act on again, after it was blocked or vacant. If the stage's deadline has passed
+// meanwhile, it records the holder's own deadline.
 func (c Case) resumeTask(t *task) {
 	if p := c.startHolderDeadline(c.ctx, t); p != nil {
 		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
@@ -136,6 +139,7 @@ func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure
 	return p
 }
 
+// taskWithNextOwnAlarm returns the open task whose own deadline has the earliest pending alarm, or nil.
 func (r *round) taskWithNextOwnAlarm() *task {
 	var first *task
 	for _, t := range r.tasks {
@@ -158,7 +162,8 @@ func (t *task) superior() *procedure.Holder {
 	return t.round.superior
 }
 
-// superiorOf is task.superior behind a version gate. Earlier releases escalated all tasks of a round to one superior.
+// superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases the one
+// superior of its whole round.
 func (c Case) superiorOf(t *task) *procedure.Holder {
 	if t.superior() != t.round.superior && c.usesNewPath("superior of each community") {
 		return t.superior()

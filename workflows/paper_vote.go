@@ -26,6 +26,7 @@ func (c paperVote) awaitMoment(what, title string, moment time.Time, basis proce
 	c.awaitMomentOr(what, title, moment, basis, never)
 }
 
+// awaitMomentOr records a wait with the code what, and blocks until moment or until moot is true.
 func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
@@ -41,11 +42,13 @@ func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date)
 	return c.countBallot(n, kind, day)
 }
 
+// ballotOpening returns the input of the activities that open and count ballot n.
 func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) count.Opening {
 	return count.Opening{Number: c.filing.Case, N: n, Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
 }
 
-// countBallot has the sheets of a ballot entered, counts them, and has the witness confirm the result before it is announced.
+// countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces and returns it.
+// The case is irrevocable from the count on. It returns the zero value if the ballot is cancelled or the case is over.
 func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	defer c.boxes.beginBallot(n, day)()
 	for why := ""; !c.isOver(); {
@@ -79,6 +82,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 	return procedure.Counted{}
 }
 
+// announceResult records a ballot's result, publishes its notice, and returns its numbers.
 func (c paperVote) announceResult(j count.Judged) procedure.Counted {
 	if !c.isOver() {
 		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)

@@ -107,6 +107,7 @@ func playerOf(ctx workflow.Context) *player {
 // isPlaying reports whether the case gets its inputs as moves, not directly from Temporal.
 func (p *player) isPlaying() bool { return p != nil && !p.live }
 
+// isReplaying reports whether the case is running on moves that an earlier run has already applied.
 func (p *player) isReplaying() bool {
 	return p.isPlaying() && (p.journal == nil || p.journal.replaying)
 }
@@ -116,6 +117,7 @@ func (p *player) isApplyingMove() bool {
 	return p.isPlaying() && (p.journal == nil || p.journal.applying)
 }
 
+// noteProgress counts a step of some coroutine, so that awaitAllBlocked does not yet take the case for blocked.
 func (p *player) noteProgress() {
 	if p != nil {
 		p.steps++
@@ -133,6 +135,8 @@ func (p *player) startWorkflow(ctx workflow.Context, carry Func, filing procedur
 	})
 }
 
+// play starts a case's workflow and feeds it the moves of source, until the source ends or a move cannot be applied. It returns the
+// player with the case's state.
 func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) *player {
 	p := newPlayer()
 	p.source = source
@@ -179,6 +183,7 @@ func (p *player) awaitAllBlocked(ctx workflow.Context) {
 	}
 }
 
+// deliver passes a move to the case: a call's result, a fired timer, a signal or a command. It sets p.err if nothing waits for it.
 func (p *player) deliver(ctx workflow.Context, m Move) {
 	p.blocked.Now = m.At
 	call := slices.IndexFunc(p.blocked.Calls, func(c *Call) bool { return c.ID == m.Call })
@@ -206,7 +211,8 @@ func (p *player) deliver(ctx workflow.Context, m Move) {
 	}
 }
 
-// goLive hands the workflow over to Temporal. Calls that have not returned are made now, and timers are set.
+// goLive hands a recovered workflow over to Temporal after its script has ended: pending calls are made, timers are set and
+// commands are accepted.
 func (p *player) goLive(ctx workflow.Context) {
 	p.live = true
 	p.kase.markRecorded(p.kase.seq)
@@ -255,7 +261,8 @@ func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why strin
 	return t.fired, err
 }
 
-// isNew is workflow.GetVersion for a change with two code paths. A recovered case keeps the paths that its script names.
+// isNew reports whether the case takes the new code path of a change, as workflow.GetVersion would. A journalled or recovered case
+// keeps the paths that its journal or script names.
 func (f *caseState) isNew(ctx workflow.Context, change string) bool {
 	if j := f.journal(); j != nil {
 		return j.isNew(ctx, change)

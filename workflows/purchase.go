@@ -70,7 +70,7 @@ type purchaseProgress struct {
 	depositHeld bool
 	// depositsDue: deposits of this round are held, and no task has been opened for their return.
 	depositsDue bool
-	publisher   procedure.Actor // who published the notice of this round
+	publisher   procedure.Actor // the user who answered the invitation stage of this tender
 }
 
 // onLane returns the same purchase for use on k's lane.
@@ -79,18 +79,21 @@ func (c purchaseCase) onLane(k Case) purchaseCase {
 	return c
 }
 
+// consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
+// the stage that collects opinions meanwhile.
 func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
-	paper := c.matter.Paper(purchase.PaperNeed)
-	paper.Until = c.lastDay(title, span)
-	c.Show(paper, span, purchase.Hearing)
+	notice := c.matter.Paper(purchase.PaperNeed)
+	notice.Until = c.lastDay(title, span)
+	c.Show(notice, span, purchase.Hearing)
 	c.Together(
 		func(k Case) { k.AwaitDisplay(purchase.PaperNeed, title, span, purchase.Hearing) },
 		func(k Case) { k.Decide(purchase.Voices) })
 }
 
-// reviewPurchase has the need, the funding and the contract reviewed, and the intention published. A reviewer can return it.
+// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
+// publication, and the general and focused reviews. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := []Step{One(purchase.Need), One(purchase.Funding), One(purchase.Counsel)}
 	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent {
@@ -106,8 +109,8 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 	return c.Chain(append(steps, One(purchase.General), One(purchase.Focused))...)
 }
 
-// runTender runs one round from the notice to the end of the service, and reports whether it succeeded. A purchase with lots
-// returns after the notice.
+// runTender runs one tender from the invitation to the end of the service, and reports whether it succeeded. For a purchase with
+// lots it returns after the invitation, and reports whether that was answered.
 func (c purchaseCase) runTender() bool {
 	c.signing = false
 	if c.pendingRuling() != nil && c.usesNewPath("a ruling between rounds") { // it was about the round that has ended
@@ -157,7 +160,9 @@ func (c purchaseCase) notBeforeToday(d calendar.Date) calendar.Date {
 	return d
 }
 
-// publishInvitation waits until the purchase may begin, and publishes it.
+// runInvitationStage waits until the purchase may begin, and asks the buyer to publish the invitation. If the channel has changed to
+// one that needs a published intention, it asks for that first. It stores the user who answers in c.publisher; if the answer is
+// Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back.
 func (c purchaseCase) publishInvitation() {
 	if c.isOver() {
 		return
@@ -204,11 +209,14 @@ func (c purchaseCase) awaitOffers() bool {
 	return true
 }
 
-// awaitClosing waits for the end of a submission period while the stage change, unless it is zero, can postpone it. closing
-// returns the last day and the end, wait blocks until the end or a move, and changed runs after each published change.
-func (c Case) awaitClosing(change procedure.Stage, closing func() (calendar.Date, time.Time), wait func(k Case, end time.Time, moved func() bool), changed func(k Case)) {
-	day := func() calendar.Date { d, _ := closing(); return d }
-	end := func() time.Time { _, t := closing(); return t }
+// awaitClosing waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
+// open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
+// day and its end. wait must block until end, or until moved reports that the deadline has changed.
+func (c Case) awaitClosing(amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
+	wait func(k Case, end time.Time, moved func() bool), onAmended func(k Case),
+) {
+	day := func() calendar.Date { d, _ := deadline(); return d }
+	end := func() time.Time { _, t := deadline(); return t }
 	shut := false
 	c.Together(func(k Case) {
 		for !shut && !c.isOver() {
@@ -218,14 +226,15 @@ func (c Case) awaitClosing(change procedure.Stage, closing func() (calendar.Date
 			shut = !moved()
 		}
 	}, func(k Case) {
-		for change.Name != "" && k.Decide(change, DueOn(day()), Until(func() bool { return shut })) == procedure.Publish {
-			changed(k)
+		for amendStage.Name != "" && k.Decide(amendStage, DueOn(day()), Until(func() bool { return shut })) == procedure.Publish {
+			onAmended(k)
 		}
 	})
 }
 
-// awardAndSign awards the contract to the supplier at a place of the ranking, and reports whether the contract stands. If the
-// head does not answer, the order of the evaluation applies.
+// awardAndSign has the contract awarded to the supplier at a place of the ranking, published, signed and performed, and the other
+// suppliers' deposits returned. It reports whether the contract stands. If the street's head does not answer, the order of the
+// evaluation applies. The purchase is irrevocable once the award is published.
 func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	if c.decideUnlessOverruled(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false

@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// publishCorrections posts a notice for each amendment that corrects an acceptance.
+// publishCorrections registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) publishCorrections() {
 	published := c.matter.Corrected
 	c.OnAmendment(purchase.Correction, func(k Case) {
@@ -26,7 +26,8 @@ func (c purchaseCase) rectify(part Option) {
 	}
 }
 
-// dueByContract makes a payment due on the day that the contract's book has for it.
+// dueByContract returns the option that makes a payment due on the day that the contract sets, today at the earliest; nil if it
+// sets none.
 func (c purchaseCase) dueByContract() []Option {
 	if c.matter.PayBy.IsZero() {
 		return nil

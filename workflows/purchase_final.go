@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// awaitFinalPrices records the time for final prices. It ends early when the buyer calls again, or when the evaluation is over.
+// awaitFinalPrices waits until the deadline for the suppliers' final prices. It returns early when the buyer calls for final prices
+// again, or when the evaluation is over.
 func (c purchaseCase) awaitFinalPrices() {
 	until, calls := c.matter.FinalUntil, c.Amendments(purchase.FinalCall)
 	c.Await(procedure.Waiting{What: purchase.WaitFinal, For: "最后报价的最迟时间（各家都提交了就提前开启）", Court: procedure.Time, Outside: true, Until: &until,

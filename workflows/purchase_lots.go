@@ -12,7 +12,7 @@ import (
 // A purchase that is divided into lots (采购包) publishes the notice and its corrections. Each lot is a case of its own that repeats these
 // answers, and goes on from there like any purchase.
 
-// beginAsLot skips what the parent has done before the notice.
+// beginAsLot treats the waiting period after the purchase intention as over: the lot's parent has published the intention and waited.
 func (c purchaseCase) beginAsLot() {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.intentDay = c.today().AddDays(-int(c.filing.Figures["intent"]))
@@ -24,7 +24,8 @@ func (c purchaseCase) isRepeatingParent() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
 
-// runLots opens the lots of a published purchase, takes corrections until offers close, and ends when all lots have.
+// runLots opens the lots of a published purchase, and passes on to them its corrections, until offers close, and its remedies. It
+// closes the case when all lots have ended.
 func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
@@ -53,6 +54,7 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	return c.Close(c.lotsOutcome())
 }
 
+// lotsOutcome returns the final state and result of a purchase from the outcomes of its lots.
 func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
 	outcomes := make([]*procedure.Outcome, c.matter.Lots)
 	for i := range outcomes {
@@ -72,7 +74,8 @@ func isRunningLot(child *procedure.Child) bool {
 	return child.Kind == purchase.Kind && child.Outcome == nil
 }
 
-// passToLots has every lot repeat the last answer. If some refuse, the buyer is asked to retry or to skip them.
+// passToLots submits this case's last answer to a stage to every lot too. If some lots refuse it, the buyer is asked to retry or to
+// skip them.
 func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	var left []int
 	for n := 1; n <= c.matter.Lots; n++ {
@@ -93,7 +96,8 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	}
 }
 
-// passToLot has one lot repeat the last answer, and returns why it did not. The notice opens the lot first.
+// passToLot submits this case's last answer to lot n too, and returns why that was refused, or "". For the invitation stage it
+// opens the lot's case first.
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
 	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {

@@ -13,11 +13,11 @@ func (c purchaseCase) postNotice(what string) {
 	if c.isOver() {
 		return
 	}
-	paper := c.matter.Paper(what)
+	notice := c.matter.Paper(what)
 	if c.isRepeatingParent() && (what == purchase.PaperStart || what == purchase.PaperChange) {
-		paper = purchase.AsExcerpt(paper, c.filing.Parent.Case)
+		notice = purchase.AsExcerpt(notice, c.filing.Parent.Case)
 	}
-	c.Post(paper)
+	c.Post(notice)
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.PaperStart, purchase.PaperResult:
 		c.abortNotice = new(c.matter.Paper(purchase.PaperVoid))

@@ -21,7 +21,7 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return remedyCase{k, matter}, err
 }
 
-// dueFromReceipt counts a stage's period from the day on which the supplier's letter was received.
+// dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.
 func (c remedyCase) dueFromReceipt(s procedure.Stage) Option {
 	if c.isOver() {
 		return DueOn(calendar.Date{})

@@ -52,6 +52,8 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 	}
 }
 
+// runRenewal runs and closes the case of a renewal (续签): terms, funding, signing and performance, without a tender. The case ends
+// early if the previous year's contract is terminated before this one is signed.
 func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.OnDemand(purchase.Declined, func(previous string) {
 		if !c.irrevocable {

@@ -28,7 +28,8 @@ func (c purchaseCase) signContract(period *clock) bool {
 	return c.performContract()
 }
 
-// dueFromSigning counts the period of a duty from the date written on the contract.
+// dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that date is
+// before today.
 func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
 	if signed.IsZero() || !signed.Before(c.today()) || !c.usesNewPath("duties count from the day on the paper") {
@@ -37,7 +38,8 @@ func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 	return c.dueCountedFrom(signed, s)
 }
 
-// dueCountedFrom counts the period of a stage from an earlier day. It never ends before today.
+// dueCountedFrom returns the option that counts a stage's period from day, ending today at the earliest; nil unless day is before
+// today.
 func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
 	if day.IsZero() || !day.Before(c.today()) {
 		return nil
@@ -80,6 +82,7 @@ func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time,
 	}
 }
 
+// currentSegment returns the segment of the stage bar to which the purchase's waits belong now: offers, signing or service.
 func (c purchaseCase) currentSegment() string {
 	switch {
 	case c.serving:

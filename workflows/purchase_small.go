@@ -51,7 +51,8 @@ type smallCase struct {
 	matter *small.Facts
 }
 
-// approveAndBuy takes one version of the application as far as it gets, and returns the answer that ends it.
+// approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment. It returns
+// the last answer, which may ask for a revision of the application.
 func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
 	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.PaperChoice); answer != procedure.Agree {
 		return answer
@@ -62,8 +63,9 @@ func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
 	return c.acceptAndPay()
 }
 
-// collectApprovals asks the approvers in turn, and has what they all agree to displayed if the tier requires it. It returns the last answer.
-func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, paper string) procedure.Answer {
+// collectApprovals runs the approval stages in turn, and returns the first answer that is not Agree. If all agree, it marks the case
+// as approved and returns Agree; with display, it first publishes the notice with the code notice and waits for its display period.
+func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, notice string) procedure.Answer {
 	for _, s := range stages {
 		if answer := c.Decide(s); answer != procedure.Agree {
 			return answer
@@ -72,13 +74,14 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, pape
 	c.Approve()
 	if display && !c.isOver() {
 		c.abortNotice = new(c.matter.TerminationNotice())
-		c.Show(c.matter.Paper(paper, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
-		c.AwaitDisplay(paper, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
+		c.Show(c.matter.Paper(notice, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
+		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
 	return procedure.Agree
 }
 
-// runContract has the contract signed, and waits until its book in the ledger is settled.
+// runContract has the contract signed, which makes the case irrevocable, and then performed until its payments are settled. It
+// returns the last answer.
 func (c smallCase) runContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
@@ -116,7 +119,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 	}
 }
 
-// dueCountedFrom counts a stage's period from a day. A period that has already passed ends today.
+// dueCountedFrom returns the option that counts a stage's period from a day. A period that has already passed ends today.
 func (c smallCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
 	if c.isOver() {
 		return nil

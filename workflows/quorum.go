@@ -39,6 +39,7 @@ func (v voteCount) hasTooFewSeats() bool { return v.seats < v.needed }
 
 func (v voteCount) hasPassed() bool { return v.yes >= v.needed }
 
+// hasFailed reports whether so many have objected that the quorum can no longer be reached. Too few seats are no failure.
 func (v voteCount) hasFailed() bool { return !v.hasTooFewSeats() && v.seats-v.no < v.needed }
 
 func (r *round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum }

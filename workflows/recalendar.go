@@ -34,7 +34,8 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 	}
 }
 
-// recomputeLegacyClock handles a calendar signal without a version, as commit 2805cae sent it. It records even an unchanged day.
+// recomputeLegacyClock recomputes a provisional deadline after a calendar signal without a version, as commit 2805cae sent it.
+// Unlike recomputeClock, it records even an unchanged day.
 func (c Case) recomputeLegacyClock(k *clock) {
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
@@ -79,7 +80,8 @@ func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (move
 	return true, nil
 }
 
-// redateAll applies ActRedate: it recomputes every running deadline of the case by the current calendar.
+// redateAll applies ActRedate: it recomputes every running deadline of the case by the current calendar. It returns a refusal if no
+// day has moved.
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {

@@ -23,8 +23,8 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 		return procedure.Outcome{}, err
 	}
 	street := false // it called the vote
-	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
-	result := func(j count.Judged) { k.Post(paper(electing.NoticeResult, j.Text()+"。")) }
+	notice := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
+	result := func(j count.Judged) { k.Post(notice(electing.NoticeResult, j.Text()+"。")) }
 	boxes := k.watchBoxes(func() *election.Decided { return matter.Decided })
 	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, postResult: result, boxes: boxes}, &matter}
 
@@ -33,13 +33,13 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	}
 	c.Decide(recall.Defence)
 	street = c.callVote()
-	c.Post(paper(recall.NoticeVote, ""))
-	t := c.holdVote(func() { c.Post(paper(recall.NoticeAgain, "")) })
+	c.Post(notice(recall.NoticeVote, ""))
+	t := c.holdVote(func() { c.Post(notice(recall.NoticeAgain, "")) })
 	if t.Filled == 0 {
 		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.today(), filing.Figures))
 	}
 	c.Decide(recall.Change)
-	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted { return paper(committee.NoticeChange, follows) })
+	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted { return notice(committee.NoticeChange, follows) })
 	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
 }
 

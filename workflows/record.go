@@ -63,8 +63,8 @@ func (f *caseState) recordEvents(ctx workflow.Context) {
 	}
 }
 
-// nextBatch returns the events to write next. Unless missing is set, it skips those that replies have carried, and reserve
-// reports that.
+// nextBatch returns the pending events to write next. It skips those that replies have carried to their senders, unless missing says
+// that the recorder lacks them. reserve reports that events were skipped, and so can still be sent.
 func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
 	batch = f.pending[:min(len(f.pending), batchSize)]
 	carried := f.safe - f.recorded

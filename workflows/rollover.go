@@ -73,7 +73,7 @@ func (c Case) continueWith(next procedure.Filing) error {
 	return workflow.NewContinueAsNewError(c.ctx, string(next.WorkflowType()), next)
 }
 
-// saveCommon returns the state that every procedure passes on.
+// saveCommon returns the state that every procedure passes to its next run at continue-as-new.
 func (f *caseState) saveCommon() procedure.Resume {
 	r := procedure.Resume{
 		Seq: f.seq, Rounds: f.rounds, Seen: f.recentReceipts(), Executing: f.executing, Complaints: f.complaints, Suspended: f.suspended,
@@ -98,6 +98,7 @@ func (f *caseState) recentReceipts() map[string]procedure.Receipt {
 	return out
 }
 
+// restoreCommon restores the state that saveCommon returned, and marks the case as approved and executing.
 func (f *caseState) restoreCommon(r procedure.Resume) {
 	f.seq, f.recorded, f.safe = r.Seq, r.Seq, r.Seq
 	f.executing, f.complaints = r.Executing, r.Complaints

@@ -100,7 +100,7 @@ func Recovered(find func(procedure.Filing) Func) func(workflow.Context, procedur
 	}
 }
 
-// Next implements Source.
+// Next removes and returns the script's first move; ok is false when none is left. It implements Source.
 func (s *Script) Next(Blocked) (m Move, ok bool) {
 	if len(s.Moves) == 0 {
 		return m, false
@@ -109,8 +109,8 @@ func (s *Script) Next(Blocked) (m Move, ok bool) {
 	return m, true
 }
 
-// IsOld implements Source.
+// IsOld reports whether the script names a change whose old code path the case took. It implements Source.
 func (s *Script) IsOld(change string) bool { return slices.Contains(s.Old, change) }
 
-// Emitted implements Source.
+// Emitted ignores the event. It implements Source.
 func (*Script) Emitted(procedure.Event) {}

@@ -19,7 +19,7 @@ type searchAttributes struct {
 // maxListed is the size limit of a list in bytes, with quotes and commas. Temporal allows 2 KiB for a search attribute.
 const maxListed = 1500
 
-// updateSearchIndex calls upsertIndex unless the case is played, in which case its driver does.
+// updateSearchIndex updates the case's search attributes in Temporal, unless the case is played: its driver then calls upsertIndex.
 func (f *caseState) updateSearchIndex(ctx workflow.Context) {
 	if !f.player.isPlaying() {
 		f.upsertIndex(ctx)

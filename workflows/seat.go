@@ -11,6 +11,7 @@ import (
 // assignment is a place in a stage: who holds it, and what prevents them from acting.
 type assignment = procedure.Assignment
 
+// assignmentsOf returns each holder of a plan together with whether it is vacant or recused.
 func assignmentsOf(p activities.Plan) []assignment {
 	list := make([]assignment, len(p.Holders))
 	for i, h := range p.Holders {
@@ -31,7 +32,8 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	return c.def.ExcludesApplicant(asked, c.filing.Initiator.Role)
 }
 
-// openTasks opens a task for each holder, or for the first only where they act in turn.
+// openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is
+// kept gets none. Without any holder it opens a vacant task, so that the stage is never skipped.
 func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
 	for _, s := range assignmentsOf(p) {
 		kept := findKeptAnswer(a.keptAnswers, s.Holder)
@@ -66,6 +68,7 @@ func (c Case) openSeatTask(r *round, s assignment, command string) {
 	}
 }
 
+// markUnmanned records that no user can act on a task, and why: its post is vacant or missing, or its holders are recused.
 func (c Case) markUnmanned(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
 	switch h := t.holder; {
@@ -137,7 +140,8 @@ func (c Case) reseat(cmd procedure.Command) {
 	}
 }
 
-// fillPosts gives every unit that has the post now a task of its own, also one that is appointed after the first.
+// fillPosts closes the placeholder task of a post that no unit had, and opens a task for every unit that has the post now. It also
+// serves units that get the post after the placeholder was closed.
 func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 	r := missing.round
 	places := r.newAssignments(cmd.Seats)

@@ -41,9 +41,9 @@ type caseState struct {
 	safe     int64             // the last event that is recorded or in a reply, whose sender records it
 	pending  []procedure.Event // the events after recorded, in order
 	carriers int               // how many commands will carry the pending events in their replies
-	writing  bool
-	overlaps int  // commands that came while the case was busy, without a journal
-	serial   bool // such commands wait for their turn
+	writing  bool              // a batch of events is being recorded
+	overlaps int               // commands that came while the case was busy, without a journal
+	serial   bool              // such commands wait for their turn
 
 	state       procedure.CaseState
 	outcome     *procedure.Outcome // set once by whatever ends the case early
@@ -52,7 +52,7 @@ type caseState struct {
 	irrevocable bool               // the case can no longer be withdrawn
 	approved    bool               // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted  // is published if the case ends early
-	onEarlyEnd  func(Case)         // runs before that
+	onEarlyEnd  func(Case)         // runs before abortNotice is published
 	cleanup     procedure.Cleanup  // what is still to do when the case ends early
 	expired     bool               // it ends because its time is up
 	asks        procedure.Answer   // what its result asks of the case that it is about
@@ -61,18 +61,18 @@ type caseState struct {
 	finished    bool
 	err         error
 
-	busyLanes      int  // how many lanes have work to do before they wait again
-	detachedLanes  int  // how many detached lanes have been opened
-	runningWatches int  // how many functions of Watch are running
-	redating       bool // deadlines are being computed by a new calendar
-	rounds         map[string]int
+	busyLanes      int            // how many lanes have work to do before they wait again
+	detachedLanes  int            // how many detached lanes have been opened
+	runningWatches int            // how many functions of Watch are running
+	redating       bool           // deadlines are being computed by a new calendar
+	rounds         map[string]int // how many rounds each stage has had, by stage and unit or series
 	tasks          map[string]*task
 	copies         map[string]*sentCopy // 抄送 by id
 	copyIDs        []string             // in the order of sending
 	order          []string             // task ids in opening order: map iteration is not deterministic
 	clocks         []*clock
-	seen           map[string]procedure.Receipt
-	sent           []string // ids of the commands carried out, in order
+	seen           map[string]procedure.Receipt // the receipts of commands by id, for deduplication
+	sent           []string                     // ids of the commands carried out, in order
 
 	searched bool // it was started with search attributes
 	indexed  searchAttributes

@@ -52,7 +52,7 @@ type task struct {
 	returnTo string
 	mode     procedure.ReturnMode
 	to       *procedure.Holder   // whom the answer names
-	also     []procedure.Holder  // where it names several people
+	also     []procedure.Holder  // further assignees, if the answer names several people
 	shut     string              // why it was closed without an answer
 	cause    procedure.DropCause // the code of shut
 	joins    string              // the case that the answer joins this one to
@@ -109,6 +109,7 @@ func (t *task) postIfNotHolder() *procedure.Holder {
 	return new(t.post)
 }
 
+// dropTask closes a task without an answer, and records that.
 func (c Case) dropTask(ctx workflow.Context, t *task, cause procedure.DropCause, why string) {
 	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", t.close(cause, why))
 }
@@ -119,6 +120,7 @@ func (t *task) close(cause procedure.DropCause, why string) procedure.Dropped {
 	return procedure.Dropped{Task: t.id, Cause: cause, Why: why}
 }
 
+// findKeptAnswer returns the answered task of a seat among kept, or nil. Tasks of added signers do not count.
 func findKeptAnswer(kept []*task, seat procedure.Holder) *task {
 	i := slices.IndexFunc(kept, func(t *task) bool { return t.added == "" && t.seat == seat })
 	if i < 0 {
@@ -203,6 +205,7 @@ func (r *round) conclude() {
 	}
 }
 
+// namedAssignees returns the holders to whom the round's answer assigns the case (派单), or nil.
 func (r *round) namedAssignees() []procedure.Holder {
 	for _, t := range r.tasks {
 		if t.state == taskDone && t.answer == r.answer && t.to != nil {
@@ -238,6 +241,7 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 // implicitOptions are the answers that can occur although a stage does not offer them.
 var implicitOptions = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
 
+// dropReason returns the cause and the Chinese reason with which the round's unanswered tasks are closed.
 func (r *round) dropReason() (procedure.DropCause, string) {
 	if r.undone != nil {
 		return procedure.DropUnneeded, "前一环节已撤回"

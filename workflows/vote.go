@@ -16,12 +16,12 @@ var pollActivities *ballot.Activities
 // voteTimeout is how long closing and counting may take: a million ballots are counted one by one.
 const voteTimeout = 5 * time.Minute
 
-// AwaitDisplay waits for a display period (公示). It ends with the last day, whatever people do.
+// AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No pause moves that day.
 func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
 	c.awaitDisplay(c.Start(clock, title, span, basis), never)
 }
 
-// awaitDisplay waits for a display period, unless its subject changes first: then the display must restart.
+// awaitDisplay waits until the display clock k runs out or changed is true, and then stops the clock. It does nothing if k is nil.
 func (c Case) awaitDisplay(k *clock, changed func() bool) {
 	if k == nil {
 		return
@@ -46,6 +46,8 @@ func (c Case) lastDay(title string, span procedure.Span) string {
 	return c.deadlineFrom(c.now(c.ctx), title, period).Day.String()
 }
 
+// deadlineFrom computes the end of a period that begins at anchor, by the current working calendar. title labels the activity. An
+// error fails the case, and the result is then zero.
 func (c Case) deadlineFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
 	p, ok := c.resolvePlan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
 	if !ok {
@@ -134,6 +136,7 @@ func (c Case) hasTurnoutQuorum() (enough bool) {
 	return enough
 }
 
+// countPoll runs the activity that counts the poll's ballots. The result's Why is set if they cannot be counted yet.
 func (c Case) countPoll() (t ballot.Tally) {
 	c.writeActivity("计票", pollActivities.CountPoll, &t, c.filing.Case)
 	return t

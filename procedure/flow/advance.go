@@ -14,25 +14,25 @@ import (
 // Visit is a line on the path of a Walk, with the inputs it was evaluated with.
 type Visit struct {
 	At     int
-	Inputs Values // see dependencies
+	Inputs Values // the values that the line depends on and that can change: see changeableInputs
 }
 
 // Change describes the form after a line has been carried out.
 type Change struct {
 	Form   Values
-	Filled bool // the line's answer brought a form, which drops the fields of later stages
+	Filled bool // the line's answer came with a form, which drops the fields of later stages
 	// Allowed is the version gate for leaving the route of Next: it returns false on replay of a history recorded without that detour. Nil allows it.
 	Allowed func() bool
 }
 
-// Communities returns the value by which a walk detects a change of the communities concerned.
+// Communities encodes the codes of a case's communities as one Value, so that a walk notices when they change.
 func Communities(codes []string) Value {
 	return Value{Name: string(procedure.AtCommunities), Is: strings.Join(slices.Sorted(slices.Values(codes)), " ")}
 }
 
-// Advance is Next with the conditions evaluated again. A return that asked for 直达 repeats all lines if it would skip one whose
-// inputs changed, and a correction (补正) leads back to the first line that read a corrected field. before is the form before the
-// line.
+// Advance returns the walk after its current line has ended with r, and the clock operations to apply. Unlike Walk.Next it
+// allows for changed values: a correction (补正) leads back to the first line that read a corrected field, and a direct return
+// (直达) repeats all lines if it would skip one whose inputs have changed. before is the form before the line.
 func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
 	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
 	if change.Filled {
@@ -109,7 +109,8 @@ func (d *Definition) hasChangedInputs(v Visit, values Values) bool {
 	})
 }
 
-// correctionVoidsAnswer reports whether an answer came with a correction under which it is not offered, while another answer is.
+// correctionVoidsAnswer reports whether the correction that came with an answer makes the answer's own condition false, while the
+// stage still offers some answer. before and after are the values before and after the correction.
 func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, before, after Values) bool {
 	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.OfferedAnswers(after)) == 0 {
 		return false
@@ -120,8 +121,8 @@ func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, befo
 	return before.Hold(tests) && !after.Hold(tests)
 }
 
-// changeableInputs returns the values that the walk's current line depends on and that can change while it stays on the path:
-// filed fields, if a stage corrects them, and the fields and answers of earlier stages, if a return can skip the line.
+// changeableInputs returns the values that the walk's current line depends on and that can still change after it: the filing's
+// fields if some stage corrects them, and the fields and answers of earlier stages if a return can skip the line.
 func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (inputs Values) {
 	correctable := d.isCorrectable()
 	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
@@ -180,8 +181,8 @@ func (d *Definition) dependencies(l Line) (names []string) {
 	return names
 }
 
-// shapingFields returns the filed fields that select or bound a stage's fields, except private ones, which never reach the
-// workflow.
+// shapingFields returns the filing's fields that decide which fields a stage asks for, limit their values or are the sources of
+// its lane's computed fields. It omits private ones, which never reach the workflow.
 func (d *Definition) shapingFields(stage string) []string {
 	names := d.laneSourceFields(stage)
 	for _, name := range d.fieldsAskedAt(stage) {
@@ -217,6 +218,7 @@ func (d *Definition) fieldsPassedToChild(l Line) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return !d.isFiledField(name) || len(d.Field(name).Only) > 0 })
 }
 
+// fieldsAskedAt returns the names of the fields that a stage fills in; the empty stage is the filing.
 func (d *Definition) fieldsAskedAt(stage string) (names []string) {
 	for _, f := range d.Form {
 		if f.At == stage {

@@ -10,7 +10,7 @@ import (
 // A template cannot know a district's units. It names a department by a placeholder, whose code is "?" and the words that the department's
 // name may contain: "?城管|城市管理". Copying the template binds it; one that is left is a flaw in every district.
 
-// keywords returns the words of a placeholder, or nil for a real unit.
+// keywords returns the words of which a department's name must contain one to match the placeholder u, or nil if u is a real unit.
 func (u NamedUnit) keywords() []string {
 	words, placeholder := strings.CutPrefix(u.Code, "?")
 	if !placeholder {
@@ -26,7 +26,7 @@ func (u NamedUnit) matchingDepartments(departments []NamedUnit) []NamedUnit {
 	})
 }
 
-// BindUnits replaces each placeholder that matches exactly one department.
+// BindUnits replaces in d each of a template's placeholder units that matches exactly one of the district's departments.
 func (d *Definition) BindUnits(departments []NamedUnit) {
 	for _, w := range d.allWhos() {
 		for i, u := range w.Units { // the copy of a Who shares its units
@@ -37,7 +37,7 @@ func (d *Definition) BindUnits(departments []NamedUnit) {
 	}
 }
 
-// Placeholders returns the units that are not bound, each once.
+// Placeholders returns the template's placeholder units that have not been replaced by real ones, each once.
 func (d *Definition) Placeholders() (all []NamedUnit) {
 	for _, w := range d.allWhos() {
 		for _, u := range w.Units {
@@ -49,7 +49,7 @@ func (d *Definition) Placeholders() (all []NamedUnit) {
 	return all
 }
 
-// OwnPosts returns the posts of the district's own that a definition names, each once.
+// OwnPosts returns the roles of the district-defined posts that the definition names, each once.
 func (d *Definition) OwnPosts() (roles []procedure.Role) {
 	for _, w := range d.allPosts() {
 		if w.Role.Own() && !slices.Contains(roles, w.Role) {

@@ -21,7 +21,7 @@ const SkipCall procedure.Answer = "skip"
 
 func (c Call) sentFields() []string { return slices.Concat(c.Fields, c.Private) }
 
-// Request returns the call of a line, without what identifies the case.
+// Request returns the request that a `call` line sends to another system. The caller adds the case, kind, district and round.
 func (d *Definition) Request(l Line) procedure.SystemCall {
 	r := procedure.SystemCall{Line: l.Name, Title: l.Call.Title, Connection: l.Call.Connection}
 	for _, name := range l.Call.sentFields() {
@@ -51,6 +51,7 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 	return s
 }
 
+// checkCall adds flaws for a `call` line that lacks a title, a system or a post, or names fields that cannot be sent.
 func (c *checker) checkCall(call Call, in listContext) {
 	c.requireText(call.Title, "这一步的名称", 20)
 	c.checkConnectionName(call.Connection)

@@ -65,6 +65,7 @@ func (c *checker) warn(code, format string, args ...any) {
 	c.addAtLocation(&c.warnings, code, format, args...)
 }
 
+// addAtLocation appends a message to list with the current location, c.at, unless list has it already.
 func (c *checker) addAtLocation(list *[]Flaw, code, format string, args ...any) {
 	f := c.at
 	f.Code, f.Message = code, fmt.Sprintf(format, args...)
@@ -76,6 +77,7 @@ func (c *checker) addAtLocation(list *[]Flaw, code, format string, args ...any) 
 	}
 }
 
+// locateAtLine makes l the location of the flaws and warnings that are added next.
 func (c *checker) locateAtLine(l Line) { c.at = Flaw{Line: l.Name, Message: c.d.displayName(l.Name)} }
 
 var (
@@ -88,6 +90,7 @@ func isReservedName(name string) bool {
 	return isBuiltInPlace(name) || procedure.IsReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
 
+// checkName adds a flaw for a malformed, reserved or repeated name, and records the name as used.
 func (c *checker) checkName(name string) {
 	switch {
 	case !namePattern.MatchString(name):
@@ -125,6 +128,7 @@ func (c *checker) checkBasis(b procedure.Basis) {
 	}
 }
 
+// checkRole reports whether a stage can be assigned to a role, and adds a flaw if not.
 func (c *checker) checkRole(r procedure.Role) bool {
 	known := r.Own() || slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.SeparatedRoles(), r)
 	if !known {
@@ -133,7 +137,7 @@ func (c *checker) checkRole(r procedure.Role) bool {
 	return known
 }
 
-// CheckSize says why a definition is too large to be published, or returns "".
+// CheckSize returns why a definition is too large to be published, or "".
 func (d *Definition) CheckSize() string {
 	const kilobyte = 1 << 10
 	for _, limit := range []struct {
@@ -153,6 +157,7 @@ func (d *Definition) CheckSize() string {
 	return ""
 }
 
+// checkStructure runs every check that does not explore paths: size, texts, posts, form, schedule, clocks and each line.
 func (c *checker) checkStructure() {
 	d := c.d
 	if why := d.CheckSize(); why != "" {
@@ -210,6 +215,7 @@ func (c *checker) checkClock(k Clock) {
 	}
 }
 
+// checkPeriods checks the lengths and conditions of alternative periods. The last period, and no other, must have no condition.
 func (c *checker) checkPeriods(all []Period) {
 	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
 		c.addFlaw("wait.undated", "要有一个不带条件的期限，放在最后")
@@ -260,7 +266,7 @@ func countTrue(facts ...bool) (n int) {
 	return n
 }
 
-// checkPlacedWho is checkWho for a post that must be at one of the built-in places.
+// checkPlacedWho is checkWho for a post that must be in the filing unit, the district, or the case's streets or communities.
 func (c *checker) checkPlacedWho(w Who) {
 	if !isBuiltInPlace(w.At) {
 		c.addFlaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")

@@ -56,7 +56,7 @@ func (c *checker) checkComputed(f Field) {
 	c.checkStaffOnly(f)
 }
 
-// typeMismatch says which types a field's operation needs if the field or its sources lack them, or returns "".
+// typeMismatch returns the flaw's text if a computed field or its sources lack the types that its operation needs, or "".
 func (d *Definition) typeMismatch(f Field) string {
 	how := f.Computed
 	is := func(i int, types ...procedure.FieldType) bool {
@@ -98,6 +98,7 @@ func (d *Definition) typeMismatch(f Field) string {
 	return "请选择怎样算"
 }
 
+// checkBands checks the conditions of a computed field's bands, and that each band's value is within the field's limits.
 func (c *checker) checkBands(f Field) {
 	for i, b := range f.Computed.Bands {
 		c.checkTests(b.When)
@@ -131,8 +132,9 @@ func (c *checker) checkStaffOnly(f Field) {
 	}
 }
 
-// canBlockStage reports whether values of earlier stages can make the intake refuse a computed field at a stage whose answers all
-// need the form. The explorer tries values at the limits of conditions; this also covers those in between.
+// canBlockStage reports whether the computed field f can leave its stage without a usable answer: values of earlier stages can make
+// f invalid, and every answer of the stage needs the form. The explorer tries only values at the limits of conditions; this also
+// covers those in between.
 func (d *Definition) canBlockStage(f Field) bool {
 	s := d.Stage(f.At)
 	if f.Computed == nil || s == nil || len(s.Back) > 0 ||

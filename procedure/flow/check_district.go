@@ -48,6 +48,8 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	return c.flaws, c.warnings
 }
 
+// checkUnitsIn checks that the units which w names exist in the district under those names, are enabled and have the post or
+// person. A merged unit only gets a warning.
 func (c *checker) checkUnitsIn(district District, w Who) {
 	post := c.d.postTitle(w.Role)
 	for _, named := range w.Units {

@@ -144,4 +144,5 @@ func (d *Definition) submitsForm(l Line) bool {
 	return l.Ask != nil && (l.Ask.Corrects || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
 }
 
+// isResidentField reports whether residents may fill in f: it is a field of the filing in a public procedure.
 func (d *Definition) isResidentField(f Field) bool { return d.Public && f.At == "" }

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// fieldsRead names the fields whose values a line uses in any way, also those that decide or bound the fields that it asks for.
+// fieldsRead returns the names whose values a line uses in any way, including the fields that decide or limit its own fields.
 func (d *Definition) fieldsRead(l Line) []string {
 	names := d.namesRead(l)
 	switch {
@@ -31,7 +31,9 @@ func (d *Definition) formDependencies(stage string) (names []string) {
 	return names
 }
 
-// checkLaneFields checks that a line uses no field of another lane, and of other sets only the total.
+// checkLaneFields checks a line's use of fields in parallel or repeated lists. A line may not read a field of a parallel lane. Of a
+// field that is filled in for each unit or period, a line outside the repetition may read only the total. A stage whose answers
+// could conflict may not submit the form.
 func (c *checker) checkLaneFields(l Line, in listContext) {
 	d := c.d
 	var whole []string // a total cannot stand for these
@@ -92,6 +94,7 @@ func (d *Definition) controlsStageFields(stage, field string) bool {
 
 // The explorer keeps the fields of lanes in the form of a state, and totals among its known values.
 
+// without returns vs without the values whose names occur in names.
 func (vs Values) without(names Values) Values {
 	if len(names) == 0 {
 		return vs
@@ -105,8 +108,9 @@ func (s state) withoutFields(fields Values) state {
 	return s
 }
 
-// joinLanes returns the trails that continue after the nested lists of a line, each with its result. The explorer follows one
-// unit, and the others may have entered anything, so a total is any number up to its limit, unless nothing was entered.
+// joinLanes returns the trails that continue after the nested lists of a line, each with its result: one for each distinguishable
+// total of the lists' fields. The explorer follows one unit, and the others may have entered anything, so a total is any number up
+// to its limit, unless nothing was entered. With too many totals it returns nil and uses up the budget of states.
 func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, results []Result) {
 	r := Result{Go: inner.Out, Learnt: inner.Known}
 	if l.Each != nil && inner.Out == "" { // every unit has answers of its own
@@ -154,7 +158,8 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 	return all, results
 }
 
-// sampleTotals returns one total of a field for each possible outcome of the tests outside a line.
+// sampleTotals returns one total of the field f for each possible outcome of the conditions on it outside the line l. If nothing
+// was entered, the only total is 0.
 func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}

@@ -53,7 +53,7 @@ func (f childField) findChoice(value any) *childChoice {
 	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }), findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value }))
 }
 
-// ToChildValue converts a value to the form that a procedure's field takes: the title of a choice becomes its code.
+// ToChildValue converts a parent's value for a field of the child procedure p: the title of a choice becomes its code.
 func ToChildValue(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
 	var title string
 	if json.Unmarshal(value, &title) != nil || title == "" {
@@ -105,8 +105,8 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	return c.flaws, c.warnings
 }
 
-// checkCopiedField checks that the child's field accepts every value of the parent's. A post that files the case can shorten a
-// text.
+// checkCopiedField checks that the child's field, theirs, accepts every value of the parent's field, ours. byPost says that a post
+// files the child, and so can shorten a text.
 func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
 	fits, limit := false, theirs.MaxLength
@@ -154,6 +154,7 @@ func (f childField) isUnit() bool { return unitWidgets[f.widget] != "" }
 
 func (f childField) takesUnits(level procedure.Level) bool { return unitWidgets[f.widget] == level }
 
+// checkConstant adds a flaw if a field of the child case does not accept a constant.
 func (c *checker) checkConstant(value any, theirs childField) {
 	if !theirs.accepts(value) {
 		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, formatConstant(value))

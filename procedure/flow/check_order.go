@@ -55,6 +55,7 @@ func (c *checker) checkVariables(l Line, in listContext) {
 	}
 }
 
+// checkVariable adds a flaw for a {variable} in a text that names nothing known in this list.
 func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
 	known := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil || line != nil && len(line.namesWritten()) > 0 || name == Unit && in.each != nil ||
@@ -64,6 +65,7 @@ func (c *checker) checkVariable(name string, in listContext) {
 	}
 }
 
+// checkTarget adds a flaw if a jump leads to a line that is in neither this list nor an enclosing one.
 func (c *checker) checkTarget(to string, in listContext) {
 	if to != "" && lineIndex(in.around, to) < 0 {
 		c.addFlaw("then.nowhere", "要去的那一步不存在，或者在别的分支里面")
@@ -101,8 +103,8 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 	}
 }
 
-// checkLanesIndependent checks that no lane reads what another writes. Their order is unknown, and the explorer checks them one
-// by one.
+// checkLanesIndependent checks that no lane reads or writes what another writes. Their order is unknown, and the explorer checks
+// them one by one.
 func (c *checker) checkLanesIndependent(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
@@ -235,6 +237,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	c.checkRevisionsAndJoins(l, in)
 }
 
+// checkAnswer checks the nth answer of the stage list[i]: its code, texts, conditions, clock operations and target.
 func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	l := list[i]
 	a := l.Ask.Answers[n]
@@ -272,6 +275,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	}
 }
 
+// checkNaming checks the role, levels and name with which an answer assigns the case (派单).
 func (c *checker) checkNaming(n Naming) {
 	c.checkRole(n.Role)
 	c.checkChosenPeople(n)
@@ -300,7 +304,8 @@ func (c *checker) checkSigning(s *Stage) {
 	}
 }
 
-// checkSilence checks that a stage may end unanswered. The explorer checks that silence does not amount to consent.
+// checkSilence checks a stage that goes on when nobody answers in time: it needs a valid target and a period of its own, and cannot
+// be signed by all or in turn. The explorer checks that silence does not amount to consent.
 func (c *checker) checkSilence(s *Stage, in listContext) {
 	if s.Silence == "" {
 		return

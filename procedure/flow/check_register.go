@@ -28,6 +28,7 @@ func (c *checker) checkRegisterEntry(e Entry) {
 	}
 }
 
+// hasColumns reports whether a register entry names at least one field, and only fields that exist.
 func (d *Definition) hasColumns(e Entry) bool {
 	return len(e.Fields) > 0 && !slices.ContainsFunc(e.Fields, func(name string) bool { return d.Field(name) == nil })
 }
@@ -63,6 +64,7 @@ func (c *checker) checkRegisterReaders(e Entry) {
 	}
 }
 
+// checkRegisterKey checks the setting that decides which entries are merged into one row of a register.
 func (c *checker) checkRegisterKey(e Entry) {
 	f := c.d.Field(e.KeyField)
 	switch {

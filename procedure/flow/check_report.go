@@ -63,6 +63,7 @@ func (c *checker) checkRevisionsAndJoins(l Line, in listContext) {
 	}
 }
 
+// checkRevisedField checks that the answer a of stage l may revise a field, and leads back to each earlier stage that depends on it.
 func (c *checker) checkRevisedField(l Line, a Answer, name string) {
 	f := c.d.Field(name)
 	if !c.isAlwaysFiled(name) || len(f.Only) > 0 || f.Type != procedure.FieldChoice && name != c.d.Concerned {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Cleanup returns the compensations for a case that ends after these entries: each row whose last entry has an Otherwise state gets that
-// state.
+// Cleanup returns what to undo when a case ends after writing these register entries: each row whose last entry has an Otherwise
+// state is set to that state.
 func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	for i, e := range entered {
 		overwritten := slices.ContainsFunc(entered[i+1:], func(later Entry) bool {
@@ -26,7 +26,7 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	return u
 }
 
-// Entries returns the entries of the definition that wrote the rows in a case's event log.
+// Entries returns, for each register row in a case's event log, the definition's entry that wrote it. Unknown rows are skipped.
 func (d *Definition) Entries(rows []procedure.Registered) (entered []Entry) {
 	lines := d.Lines()
 	for _, row := range rows {

@@ -168,7 +168,7 @@ func isBuiltInPlace(at string) bool {
 	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
 }
 
-// findNaming returns the Naming of the first answer that assigns holders under this name, or nil.
+// findNaming returns the first Naming by which an answer assigns the case (派单) under the name as, or nil.
 func (d *Definition) findNaming(as string) *Naming {
 	for _, l := range d.Lines() {
 		if l.Ask == nil {
@@ -203,7 +203,7 @@ func (d *Definition) isLater(stage, than string) bool {
 	return at(stage) > at(than) && !d.areParallel(stage, than)
 }
 
-// Row returns what an entry writes into its register.
+// Row returns the payload of the event with which an entry writes a row into its register: columns, state, readers and key.
 func (d *Definition) Row(e Entry) procedure.Registered {
 	row := procedure.Registered{Register: e.Register, State: e.State, Readers: e.Readers, Posts: e.Posts, Key: e.Key, KeyField: e.KeyField}
 	if d.recordsResidentData(e) { // as the privacy notice for residents says
@@ -215,7 +215,8 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	return row
 }
 
-// RequiredPost returns the post that the units in a field must have: that of a stage which asks them, or else the usual one of their level.
+// RequiredPost returns the role that the units chosen in a field must have: the role of the first stage that is assigned to those
+// units, or else the usual role at their level.
 func (d *Definition) RequiredPost(f Field) procedure.Role {
 	for _, l := range d.Lines() {
 		at, within := f.Name, []*Line{l}
@@ -238,7 +239,7 @@ func (d *Definition) RequiredPost(f Field) procedure.Role {
 // ChildKey returns the key of the case that a line opens when it is reached for the nth time.
 func ChildKey(line string, n int) string { return line + "-" + strconv.Itoa(n) }
 
-// LineOf returns the line that opened the case with this key.
+// LineOf returns the name of the line that opened the child case with this ChildKey.
 func LineOf(key string) string {
 	line, _, _ := strings.Cut(key, "-")
 	return line

@@ -56,6 +56,7 @@ func (f Field) op() Op {
 // ForStaff reports whether residents must never learn a field's value, because it reveals whether a person has applied.
 func (f Field) ForStaff() bool { return f.op() == OpCases }
 
+// bandTests returns the conditions of all bands of a computed field.
 func (f Field) bandTests() (all []Test) {
 	if f.Computed != nil {
 		for _, b := range f.Computed.Bands {
@@ -94,7 +95,8 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 	return following[name]
 }
 
-// isCorrectableAt reports whether a correction can change a field that a line has read.
+// isCorrectableAt reports whether a correction (补正) can change the value that a line has read of a field: a field of the filing,
+// or one that is computed from the filing no later than that line.
 func (d *Definition) isCorrectableAt(name, line string) bool {
 	return d.isFiledField(name) || d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line)
 }

@@ -15,20 +15,21 @@ import (
 
 // computedState holds what the validation of a form has found about computed fields and identity numbers.
 type computedState struct {
-	derived map[string]any // nil: empty
-	unknown []string       // computed fields with a source that is wrong
+	derived map[string]any // the computed values by field; a nil value empties the field
+	unknown []string       // computed fields that have an invalid source
 	persons []procedure.PersonSeen
 	cases   map[string][]procedure.PersonCase // by identity number
 }
 
 // computedValue is a computed value, or the reason why there is none.
 type computedValue struct {
-	n       int64 // or missing
+	n       int64 // the value, or the constant missing
 	rounded bool
-	why     string // it is missing although its sources are filled in
+	why     string // why the value is missing although its sources are filled in
 }
 
-// computeField sets the value of a computed field. A stage that changes none of its sources keeps the stored value.
+// computeField adds the value of a computed field to r.values and r.derived, with a finding if it cannot be computed or is out of
+// bounds. A stage that changes none of the field's sources keeps the stored value.
 func (r *formReader) computeField(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
 	d, o := r.Definition, computedValue{n: missing}
 	anew := d.isComputedAt(f, r.who.Stage)
@@ -105,6 +106,7 @@ func (f Field) formatValue(n int64) string {
 	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpCases: " 件"}[f.op()])
 }
 
+// evaluate computes a field from the values read so far. For a count of cases it reads the person's other cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
 	var of []int64
@@ -149,7 +151,8 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
-// loadCasesOf returns the cases with an identity number, cached for this validation.
+// loadCasesOf returns the cases with an identity number, cached for this validation. It records the number in r.persons, so that
+// the store can detect a concurrent filing for the same person.
 func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
@@ -194,6 +197,8 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 	return computedValue{n: n}, nil
 }
 
+// selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same choices,
+// and not the case with the number own.
 func (d *Definition) selectCountedCases(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
 	filed, c := dayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
@@ -220,7 +225,8 @@ func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.Ra
 // CountsCases reports whether some field counts the cases of the same person.
 func (d *Definition) CountsCases() bool { return slices.ContainsFunc(d.Form, Field.ForStaff) }
 
-// CountedCases returns the other cases that the fields of a stored form would count today.
+// CountedCases returns the same person's other cases that the computed fields of a stored form would count today. number, raw and
+// filed are the case's number, form and time of filing.
 func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons, number string, raw []byte, filed time.Time) (all []procedure.PersonCase, err error) {
 	var form map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &form); err != nil {

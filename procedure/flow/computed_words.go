@@ -60,6 +60,7 @@ func (d *Definition) describeComputed(f Field) string {
 	return strings.Join(bands, "；否则，")
 }
 
+// summedColumn returns the table column that c adds up, or nil.
 func (d *Definition) summedColumn(c *Computed) *Field {
 	if len(c.Of) != 1 || d.Field(c.Of[0]) == nil {
 		return nil
@@ -67,6 +68,7 @@ func (d *Definition) summedColumn(c *Computed) *Field {
 	return d.Field(c.Of[0]).Column(c.Column)
 }
 
+// mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places than its factors.
 func (d *Definition) mayRound(f Field) bool {
 	places := 0
 	for _, name := range f.sources() {

@@ -108,7 +108,7 @@ func (d *Definition) allTests() []Test {
 	return all
 }
 
-// determines reports whether the result of a test follows from the known names alone.
+// determines reports whether the result of a test is certain when only the values of the names for which known is true are given.
 func (vs Values) determines(t Test, known func(name string) bool) bool {
 	readable := func(t Test) bool {
 		return !slices.ContainsFunc(namesIn(t), func(name string) bool { return name != FiledOn && !known(name) })
@@ -236,8 +236,8 @@ func (d *Definition) emptyFieldTexts(form Values) (all Values) {
 	return all
 }
 
-// requiredNames returns the names that must have a value when a line is reached. For a field that a text may show empty, this is the stage
-// that asks for it.
+// requiredNames returns the names that must have a value when a line is reached. For an optional field that a text quotes, it
+// returns the stage that asks for the field instead: the field may be empty, but the stage must have been answered.
 func (d *Definition) requiredNames(l Line) (names []string) {
 	for _, name := range append(l.neededNames(), d.documentRequirements(l)...) {
 		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || l.Copy != nil && l.Copy.Who.At != name

@@ -58,17 +58,20 @@ func Differences(old, next *Definition) []Difference {
 
 type statements []statement
 
+// add appends a statement whose text is the non-empty parts, joined by commas.
 func (all *statements) add(key, what string, parts ...string) {
 	*all = append(*all, statement{key, what, strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "，")})
 }
 
-func textIf(is bool, words string) string {
-	if is {
+// textIf returns words if condition is true, and "" otherwise.
+func textIf(condition bool, words string) string {
+	if condition {
 		return words
 	}
 	return ""
 }
 
+// joinWords converts each element of a list to text, and joins the texts with 、.
 func joinWords[T any](list []T, word func(T) string) string {
 	var parts []string
 	for _, one := range list {
@@ -79,6 +82,7 @@ func joinWords[T any](list []T, word func(T) string) string {
 
 func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }
 
+// listStatements describes every setting of the definition in Chinese, each under a key by which Differences compares versions.
 func (d *Definition) listStatements() []statement {
 	var all statements
 	all.add("1", "名称", d.Name)
@@ -112,6 +116,7 @@ func (d *Definition) listStatements() []statement {
 	return all
 }
 
+// addLineStatements appends the descriptions of a line and of its settings, for Differences.
 func (d *Definition) addLineStatements(all *statements, l Line) {
 	what := d.displayName(l.Name)
 	all.add(l.Name, what, d.describeCondition(l.When)+d.describeLine(l))

@@ -87,7 +87,8 @@ func (c *checker) warnOfDisclosures() {
 	}
 }
 
-// describeOutlets lists where the value of an open field appears beside the form, as the continuation of a sentence.
+// describeOutlets lists where a field's value appears outside the form, such as in notices and registers, as the continuation of a
+// Chinese sentence. It returns "" for a private field.
 func (d *Definition) describeOutlets(f Field) (words string) {
 	if len(f.Only) > 0 {
 		return ""

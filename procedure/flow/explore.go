@@ -63,19 +63,20 @@ type trail struct {
 	state
 	steps     []Step
 	marks     []string      // the lines and answers that it passes
-	asked     []stageClocks // in a definition with clocks
+	asked     []stageClocks // the clocks' states at each stage; only in a definition with clocks
 	takesTime bool
 	raced     bool
 
-	unusual int
+	unusual int // how far it is from the usual path: see selectCoveringTrails
 }
 
+// followedBy returns the concatenation of two trails, which ends in next's state.
 func (t trail) followedBy(next trail) trail {
 	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks), asked: slices.Concat(t.asked, next.asked),
 		takesTime: t.takesTime || next.takesTime, raced: t.raced || next.raced}
 }
 
-// toWay converts a trail through the whole order.
+// toWay converts a trail from the filing to an end into a Way.
 func (t trail) toWay() Way {
 	return Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced}
 }
@@ -90,13 +91,13 @@ type explorer struct {
 	summands   []string           // tested names for which an empty value equals 0
 	visit      func(Line, Values) // if set, is called for every line that is carried out
 	states     int
-	reached    map[string]bool  // marks
+	reached    map[string]bool  // the coverage marks (lines, answers, bands) that some trail has passed
 	lost       map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
 	groups     []*group
-	examples   map[string]string   // by line
+	examples   map[string]string   // the cached results of describeExample, by line
 	formCache  map[string][]Values // the forms after a stage, by the values that it keeps
-	filled     int
-	steps      int // of the solver
+	filled     int                 // how many forms stages have filled in: see maxFilled
+	steps      int                 // how many steps the solver has used: see maxSolverSteps
 }
 
 func newExplorer(c *checker) *explorer {
@@ -149,6 +150,8 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 	return all
 }
 
+// explore follows every path through a structurally valid definition. It returns the flaws found, or else a few paths that cover
+// all lines and answers. A definition with more than maxStates states gets only the flaw that it is too large.
 func (c *checker) explore() Proof {
 	e := newExplorer(c)
 	var ways []Way
@@ -178,7 +181,7 @@ func (c *checker) explore() Proof {
 	return Proof{c.flaws, ways, e.states}
 }
 
-// stateKey identifies a state by only those values that some line reads.
+// stateKey returns a key that is equal for states which continue in the same way. It omits the values that no line reads.
 func (e *explorer) stateKey(s state) string {
 	parts := []string{fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
 	for _, v := range slices.Concat(s.form, s.Known) {
@@ -197,7 +200,8 @@ func (e *explorer) stateKey(s state) string {
 	return strings.Join(parts, "\n")
 }
 
-// pathKey identifies a path up to its last line that has inputs: nothing leads back to later lines.
+// pathKey returns the part of stateKey for a walk's path: the lines and their inputs, up to the last line that has inputs. No
+// correction leads back to a later line.
 func pathKey(path []Visit) (key []string) {
 	for len(path) > 0 && len(path[len(path)-1].Inputs) == 0 {
 		path = path[:len(path)-1]
@@ -230,7 +234,9 @@ func (e *explorer) exploreList(list []Line, begin state) []trail {
 	return e.exploreFrom(list, []trail{{state: begin}}, false)
 }
 
-// exploreFrom is exploreList for several beginnings, which share their states.
+// exploreFrom searches the states of a list breadth first from several beginnings, adds the flaws that it finds, and returns trails
+// as exploreList does. top says that list is the whole order, which must reach an `end` line. It returns nil once the budget of
+// states is used up.
 func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trail {
 	var nodes []*node
 	known := map[string]*node{}
@@ -305,7 +311,7 @@ func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 	}
 }
 
-// checkIdleLoops reports cycles in which no user acts and no time passes.
+// checkIdleLoops adds a flaw for each cycle reachable from n in which no user acts and no time passes.
 func (e *explorer) checkIdleLoops(list []Line, n *node) {
 	const open, done = 1, 2
 	if n.cycleMark == open {
@@ -324,7 +330,7 @@ func (e *explorer) checkIdleLoops(list []Line, n *node) {
 	n.cycleMark = done
 }
 
-// collectTrails returns the shortest trail to every end, and the shortest through every edge with a new mark.
+// collectTrails returns the shortest trail to every end state, and further trails until every reachable line and answer is covered.
 func collectTrails(nodes []*node) (all []trail) {
 	var to func(*node) trail
 	to = func(n *node) trail {
@@ -363,8 +369,8 @@ func collectTrails(nodes []*node) (all []trail) {
 	return all
 }
 
-// selectCoveringTrails picks short trails that together have all marks. The first is the usual one: it completes the case with
-// the fewest answers that are not the first of their stage.
+// selectCoveringTrails picks short trails that together cover every line and answer. The first is the usual one: it completes the
+// case with the fewest answers that are not the first of their stage. It sorts all in place.
 func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {

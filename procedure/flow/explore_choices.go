@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// sampleSelections returns values of a multiple-choice field, one for each possible combination of test results. Options that no
-// test distinguishes count once, as do those that only decide whether an irrelevant field is asked.
+// sampleSelections returns values of a multiple-choice field, one for each possible combination of results of the conditions on it.
+// Options that no condition distinguishes count once, as do those that only decide whether an irrelevant field is asked. With too
+// many combinations it returns nil and uses up the budget of states, so that the definition is refused as too large.
 func (e *explorer) sampleSelections(f Field) (all []Value) {
 	var tests []Test
 	for _, l := range e.d.Lines() {

@@ -14,8 +14,8 @@ type clockAt struct {
 	is           clockState
 }
 
-// findLostClocks notes the stages that are asked under a running clock, and later in the same case without it. Branches that merely meet
-// at a stage may differ in their clocks.
+// findLostClocks records in e.lost each stage that is asked while a clock runs, and asked again later in the same case while that
+// clock is stopped or paused. Branches that merely meet at a stage may differ in their clocks.
 func (e *explorer) findLostClocks(nodes []*node) {
 	after := map[clockAt][]*node{}
 	for _, n := range nodes {
@@ -47,6 +47,7 @@ func (e *explorer) findLostClocks(nodes []*node) {
 	}
 }
 
+// reportLostClocks adds a flaw for each stage to which a case can come back with a stopped or paused clock that ran there before.
 func (e *explorer) reportLostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {

@@ -8,6 +8,7 @@ import "slices"
 // manyMarks is the number of lines and answers in a list from which each path tries several unusual answers.
 const manyMarks = 300
 
+// shouldCombine reports whether a list has so many lines and answers that each path should try several unusual answers.
 func shouldCombine(nodes []*node) bool {
 	marks := map[string]bool{}
 	for _, n := range nodes {
@@ -20,7 +21,8 @@ func shouldCombine(nodes []*node) bool {
 	return len(marks) >= manyMarks
 }
 
-// extendTrail extends a trail that ends at n, preferring edges with new marks, and returns it with its new last node.
+// extendTrail extends a trail that ends at n, preferring lines and answers that are not in passed, and adds those it covers to
+// passed. It returns the trail with its new last node.
 func extendTrail(t trail, n *node, passed map[string]bool) (trail, *node) {
 	for last := t; n.onward != nil && len(t.steps) < maxLines; {
 		for _, mark := range last.marks {

@@ -13,7 +13,7 @@ import (
 // A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
 // computed from them is a free variable within the range that they allow.
 
-// isOpaque reports whether a field is computed from rows or an identity number.
+// isOpaque reports whether a field is computed from rows or an identity number, of which the explorer has no model.
 func (d *Definition) isOpaque(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
@@ -22,7 +22,7 @@ func (d *Definition) isOpaque(f Field) bool {
 	return source.Type == procedure.FieldRows || source.Type == procedure.FieldID
 }
 
-// linkedFields names the numbers and days that must be in one group with a computed field.
+// linkedFields returns the number and date fields that the solver must choose together with the computed field f.
 func (d *Definition) linkedFields(f Field) (names []string) {
 	if f.Type == procedure.FieldDate && f.Computed != nil {
 		names = append(names, FiledOn)
@@ -42,6 +42,7 @@ func (d *Definition) linkedFields(f Field) (names []string) {
 	return names
 }
 
+// rowCountField returns the computed field that counts the rows of a table, or nil.
 func (d *Definition) rowCountField(rows string) *Field {
 	return findFirst(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
 }
@@ -70,7 +71,8 @@ func (e *explorer) trackComputed() {
 	e.tested = append(e.tested, more...)
 }
 
-// computedSlot returns the slot of a field that this or a later stage computes. form has the choices, rows and identity numbers.
+// computedSlot returns how the solver treats a field that this or a later stage computes: as a fixed value, as empty, or as
+// following from its sources. form has the choices, rows and identity numbers.
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.isLater(f.At, stage)
 	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
@@ -98,7 +100,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	return slot
 }
 
-// withoutUncomputable empties the computed fields that have an empty source.
+// withoutUncomputable returns slots with the computed fields emptied that have an empty source. A sum is never emptied.
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
 		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].isEmpty() }
@@ -146,7 +148,7 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 	return s
 }
 
-// withRows bounds the count of some rows, or the sum of a column.
+// withRows returns s with the bounds that a table puts on f, which counts the table's rows or adds up one of its columns.
 func (g *group) withRows(s system, f Field, at func(name string) int) system {
 	rows, v := g.d.Field(f.Computed.Of[0]), at(f.Name)
 	if rows.Type != procedure.FieldRows {
@@ -297,6 +299,7 @@ func (g *group) slotsAfterLaterStages(slots []fieldSlot) (all [][]fieldSlot) {
 	return all
 }
 
+// feasibleOutcomesByStage concatenates the results of feasibleOutcomes after each later stage.
 func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps *int) (open string) {
 	for _, cut := range g.slotsAfterLaterStages(slots) {
 		open += "|" + g.feasibleOutcomes(cut, values, steps)
@@ -304,8 +307,8 @@ func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps
 	return open
 }
 
-// limitsForLater returns pairs of a variable that later stages read and a value at or next to its limit in one of their outcomes. It
-// calls witness with values of these variables for each outcome.
+// limitsForLater returns the boundary values worth trying now because later stages read them, as pairs of a variable's index and a
+// value at or next to its limit in some later outcome. It also calls witness with one solution of these variables for each outcome.
 func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int64)) (all [][2]int64) {
 	var read []string
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
@@ -351,11 +354,13 @@ func (g *group) lowestValue(v int, earlier []int64) int64 {
 	return 0
 }
 
+// highestValue returns the highest value to try for the variable v: its field's limit, or its usual value if that is higher.
 func (g *group) highestValue(v int, earlier []int64) int64 {
 	return max(g.fields[v].Most, g.usualValue(v, earlier))
 }
 
-// usualComputedValue is the value that a rehearsal shows for a computed field, or for a day of birth.
+// usualComputedValue returns the value that a rehearsal shows for a count of cases or rows, or for a day of birth. ok is false for
+// any other field.
 func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) {
 	switch {
 	case f.op() == OpCases:
@@ -368,7 +373,7 @@ func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) 
 	return 0, false
 }
 
-// markBands returns the marks of the bands that apply in a stage's form, and records them as reached.
+// markBands returns the coverage marks of the bands that apply in a stage's form, and records them as reached.
 func (e *explorer) markBands(form Values, stage string) (marks []string) {
 	for _, f := range e.d.Form {
 		if f.op() == OpBands && f.At == stage && form.Get(f.Name).Is != "" {
@@ -379,6 +384,7 @@ func (e *explorer) markBands(form Values, stage string) (marks []string) {
 	return marks
 }
 
+// bandMark returns the coverage mark of a field's ith band.
 func bandMark(f Field, i int) string { return fmt.Sprint(f.Name, " band ", i) }
 
 func (e *explorer) reportUnreachableBands() {

@@ -17,7 +17,8 @@ func (f formula) isDecreasingIn(argument int) bool {
 	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge)
 }
 
-// narrow removes from the bounds of s the values that cannot satisfy the formula. It changes s in place.
+// narrow removes from the bounds of s the values that cannot satisfy the formula. It changes s in place. ok is false if no value
+// is left.
 func (f formula) narrow(s system) (changed, ok bool) {
 	for _, highest := range []bool{false, true} {
 		corner := make([]int64, len(f.in)) // the arguments of the lowest or the highest result

@@ -15,7 +15,7 @@ func answerMark(l Line, n int, what string) string {
 	return l.Name + " " + what
 }
 
-// exploreLine returns the trails through the current line of a list.
+// exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the flaws that it meets.
 func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
 	after := func(t trail, r Result) {
@@ -86,7 +86,8 @@ func (e *explorer) reportMissingValue(l Line, name string) {
 	e.addFlaw("text.unknown", "到这里时，%s可能还没有", e.d.displayName(name))
 }
 
-// exploreStage calls after for each answer of a stage, each return and its silence.
+// exploreStage calls after for each way in which a stage can end: each answer with each form, each return, and silence. It adds a
+// flaw if no answer can be given, if silence would amount to consent, or if another system would decide the case.
 func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	if len(e.d.Clocks) > 0 {
@@ -215,7 +216,7 @@ func hasAllMarksOf(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
-// cachedForms is sampleForms for a stage, cached and limited in number.
+// cachedForms is sampleForms for a stage, cached. After maxFilled forms in all it returns nil and uses up the budget of states.
 func (e *explorer) cachedForms(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
 	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.isFiledField(v.Name) })
@@ -231,7 +232,8 @@ func (e *explorer) cachedForms(old Values, stage string) []Values {
 	return e.formCache[key]
 }
 
-// sampleForms returns all forms after a stage that the order can distinguish. The empty stage is the filing.
+// sampleForms returns one form for each way of filling in a stage that the definition's conditions can distinguish. old is the
+// form before the stage; the empty stage is the filing. With too many forms it returns nil and uses up the budget of states.
 func (e *explorer) sampleForms(old Values, stage string) []Values {
 	all := []Values{{}}
 	for _, f := range e.d.Form {
@@ -281,7 +283,8 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 	return all
 }
 
-// describeExample lists the numbers and days with which a flaw was found. The first example for each line is reused.
+// describeExample returns a Chinese remark that lists the numbers and days of the form with which a flaw was found, or "". The
+// first example for each line is reused.
 func (e *explorer) describeExample(form Values) string {
 	if words, ok := e.examples[e.at.Line]; ok {
 		return words
@@ -297,7 +300,8 @@ func (e *explorer) describeExample(form Values) string {
 	return e.examples[e.at.Line]
 }
 
-// sampleFieldValues returns values of a field outside the groups, one for each outcome of the tests on it.
+// sampleFieldValues returns one value for each outcome of the conditions on a field that the solver does not handle: a choice, a
+// checkbox or a text.
 func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	var tests []Test
 	for _, t := range e.conditions {

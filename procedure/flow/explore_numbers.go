@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// group is a set of numbers or days that bounds and tests link. The checker chooses their values together.
+// group is a set of number or date fields that limits and conditions link to each other. The solver chooses their values together.
 type group struct {
 	d      *Definition
 	fields []Field // in the order of the form; among days, the day of filing is first
@@ -90,21 +90,23 @@ func (t Test) canonicalKey() string {
 	return fmt.Sprintln(t.Of, n)
 }
 
+// index returns the position of a field in the group, which is its variable in the solver, or -1.
 func (g *group) index(name string) int {
 	return slices.IndexFunc(g.fields, func(f Field) bool { return f.Name == name })
 }
 
 // fieldSlot is what a stage may do with a field of a group.
 type fieldSlot struct {
-	value     int64 // unless free
-	free      bool
-	optional  bool
+	value     int64  // the fixed value, or missing; unused if free
+	free      bool   // the solver chooses the value
+	optional  bool   // it may also be empty
 	validated bool   // its bounds apply; the intake does not validate earlier values again
 	later     bool   // a later stage fills it in
 	computed  bool   // it follows from its sources
 	known     string // for each test of its bands: 1, 0, or ? if the choices so far do not decide it
 }
 
+// valueRange returns the lowest and the highest value of a number, or of a date as a day number.
 func (f Field) valueRange() (least, most int64) {
 	switch {
 	case f.Name == FiledOn:
@@ -140,7 +142,8 @@ func (f Field) boundRules(at func(name string) int) (all []inequality) {
 	return all
 }
 
-// forEachOutcome calls each for every feasible combination of present fields and test results, with the solved system.
+// forEachOutcome calls the function each for every feasible outcome: a combination of which fields have values and which
+// conditions hold. It passes the outcome as a string of digits, with the solved system.
 func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome string, s system, slots []fieldSlot)) {
 	slots = g.withoutUncomputable(slots)
 	if v := slices.IndexFunc(slots, func(s fieldSlot) bool { return s.optional }); v >= 0 {
@@ -195,6 +198,8 @@ type testBranch struct {
 	met bool
 }
 
+// splitByTest returns s with the constraints under which a condition holds, and with those under which it fails. A condition on an
+// empty field only fails. at returns a name's variable, or -1 if it is empty.
 func (s system) splitByTest(t Test, at func(name string) int) []testBranch {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []testBranch{{s, false}}
@@ -212,7 +217,8 @@ func (s system) splitByTest(t Test, at func(name string) int) []testBranch {
 	return []testBranch{{some.withRule(q), true}, {some.withRule(q.negate()), false}, {s.withBounds(base, 0, 0), false}} // no share of a zero base is reached
 }
 
-// usualValue is the value that a rehearsal shows for a field where no test needs another.
+// usualValue returns the value that a rehearsal shows for the variable v where no condition needs another. earlier are the values
+// of the variables before it.
 func (g *group) usualValue(v int, earlier []int64) int64 {
 	if n, ok := g.usualComputedValue(g.fields[v], earlier); ok {
 		return n
@@ -300,6 +306,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	return all
 }
 
+// feasibleOutcomes returns, as one key, the outcomes that later stages can still reach once the other fields have these values.
 func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) string {
 	slots = slices.Clone(slots)
 	for v, s := range slots {

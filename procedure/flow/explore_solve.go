@@ -19,12 +19,14 @@ type inequality struct {
 	adds     [2]int64
 }
 
+// negate returns the inequality that holds exactly when q does not.
 func (q inequality) negate() inequality {
 	return inequality{high: q.low, low: q.high, num: q.den, den: q.num, adds: [2]int64{1 - q.adds[1], 1 - q.adds[0]},
 		up: func(n int64) int64 { return q.down(n) + 1 }, down: func(n int64) int64 { return q.up(n) - 1 }}
 }
 
-// atLeastShare is high·den ≥ low·num, or > if strict. No product overflows: values are at most 1e13, factors at most 1000.
+// atLeastShare returns the inequality high·den ≥ low·num between two variables, or > if strict. No product overflows: values are
+// at most 1e13, factors at most 1000.
 func atLeastShare(high, low int, num, den int64, strict bool) inequality {
 	margin := int64(countTrue(strict))
 	return inequality{high: high, low: low, num: num, den: den, adds: [2]int64{margin, margin},
@@ -35,8 +37,10 @@ func atLeastShare(high, low int, num, den int64, strict bool) inequality {
 // epoch is day number 0.
 var epoch = calendar.Date{Year: 2026, Month: 1, Day: 1}
 
+// dayNumber returns the number of days from epoch to d.
 func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
+// dayOf returns the date n days after epoch.
 func dayOf(n int64) calendar.Date { return epoch.AddDays(int(n)) }
 
 // atLeastAfter returns the inequality that makes the day high at least a gap after the day low.
@@ -72,6 +76,7 @@ type system struct {
 // maxSolverSteps bounds the time for ratios so close to each other that propagation takes millions of rounds.
 const maxSolverSteps = 20_000_000
 
+// withBounds returns s with the variable v further restricted to the range from least to most.
 func (s system) withBounds(v int, least, most int64) system {
 	s.least, s.most = slices.Clone(s.least), slices.Clone(s.most)
 	s.least[v], s.most[v] = max(s.least[v], least), min(s.most[v], most)

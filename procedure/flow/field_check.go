@@ -25,6 +25,7 @@ func (f Field) needsFormat2() bool {
 		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)
 }
 
+// residentFieldNeedsFormat2 reports whether residents fill in f as a number, an amount or a date, which format 1 does not allow.
 func (d *Definition) residentFieldNeedsFormat2(f Field) bool {
 	return d.isResidentField(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
 }
@@ -36,7 +37,7 @@ func (f Field) hasChoices() bool {
 	return f.Type == procedure.FieldChoice || f.Type == procedure.FieldChoices
 }
 
-// isIdentifying reports whether a field must be private wherever it is used.
+// isIdentifying reports whether a field is an identity number, or a table with identity or telephone numbers. It must be private.
 func (f Field) isIdentifying() bool {
 	return f.Type == procedure.FieldID ||
 		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone })

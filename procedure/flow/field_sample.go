@@ -9,8 +9,8 @@ import (
 // sampleRegion is the code of no real region, so that a sample identity number is nobody's.
 const sampleRegion = "990101"
 
-// Sample returns valid JSON content for a field of several choices, an identity number or rows, for demos and simulations.
-// Different serial numbers give different people.
+// Sample returns a valid value of the field, to be encoded as JSON, for demos and simulations. It does not handle units and
+// attachments. Different serial numbers give different identity numbers.
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:
@@ -47,7 +47,8 @@ func (f Field) Sample(serial int) any {
 	return string([]rune("示例")[:min(2, f.limit())])
 }
 
-// SampleFor is Sample for an identity number or rows in a form of a Way: the age, count and sums computed from it are those of the form.
+// SampleFor is Sample for an identity number or a table in the form of a Way. It chooses the value so that the age, row count and
+// sums computed from it equal those in form.
 func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	sums, count := map[string]int64{}, int64(missing)
 	for _, o := range d.Form {

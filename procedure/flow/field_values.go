@@ -18,7 +18,7 @@ import (
 // maxRowsText bounds the characters of a table, which a notice may quote.
 const maxRowsText = 20_000
 
-// Sum adds up a number or money column of rows, in its last decimal place.
+// Sum returns the total of a number or money column of a table, in units of its last decimal place.
 func (v Value) Sum(column string) (sum int64) {
 	for _, row := range v.Rows {
 		if n := row.Get(column).number(); n != missing {
@@ -39,7 +39,7 @@ func (f Field) Column(name string) *Field {
 	return findFirst(f.Columns, func(c Field) bool { return c.Name == name })
 }
 
-// scale is the stored value of 1: 100 with two decimal places.
+// scale returns the integer that stands for 1 in the field: 100 with two decimal places.
 func (f Field) scale() int64 {
 	scale := int64(1)
 	for range min(f.Places, maxPlaces) {

@@ -89,7 +89,7 @@ func (d *Definition) NameLines() {
 	}
 }
 
-// Text returns the definition's JSON as it is stored and pinned in a case.
+// Text returns the definition's JSON as it is stored and pinned in a case, with the earliest format version that can express it.
 func (d *Definition) Text() []byte {
 	stored := *d
 	if IsReadableFormat(d.Format) {

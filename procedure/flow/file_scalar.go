@@ -94,7 +94,8 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	return value, nil
 }
 
-// readConstant reads a value whose type only another procedure's form knows, so it refuses an ambiguous one.
+// readConstant reads a value of Open.Set as a boolean, an integer or a text. Only the child's form knows the intended type, so it
+// refuses an ambiguous value such as 007 or 1.5.
 func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 	switch tag := n.ShortTag(); {
 	case tag == "!!bool":
@@ -192,6 +193,7 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 	}))
 }
 
+// isList reports whether the struct field that a value belongs to is a slice.
 func isList(at valueSlot) bool {
 	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool { return f.Name == at.key && f.Type.Kind() == reflect.Slice })
 }
@@ -206,6 +208,7 @@ var codeWords = map[any][]string{
 	procedure.AtInitiator: {"发起单位"}, procedure.AtDistrict: {"全区"}, procedure.AtStreets: {"所在街道"}, procedure.AtCommunities: {"所在社区"},
 }
 
+// chineseWordsFor returns the Chinese words that a file may use for a value of an enumeration, the usual one first.
 func chineseWordsFor(code any) []string {
 	word := ""
 	switch code := code.(type) {

@@ -60,7 +60,8 @@ func isInvisible(r rune) bool {
 		r >= utf8.RuneError && r <= 0xffff
 }
 
-// sourceLines splits a file into lines, whichever system has saved it.
+// sourceLines splits a file into lines, whichever system has saved it, and blanks Markdown code fences. It refuses a file with
+// garbled or invisible characters.
 func sourceLines(file []byte) ([]string, error) {
 	lines := strings.Split(procedure.NormalizeLines(string(file)), "\n")
 	for i, line := range lines {

@@ -20,7 +20,7 @@ type fileReader struct {
 	lines  []string
 	fields []Field  // name, title, type and decimal places of each field of the form, as written
 	names  []string // everything that the file gives a name to
-	size   int      // of the nodes visited so far, which aliases can multiply
+	size   int      // the size of the nodes visited so far, which aliases can multiply
 }
 
 // maxNesting keeps a definition within the depth that the API takes.
@@ -42,6 +42,7 @@ func isNull(n *yaml.Node) bool { return n.Kind == yaml.ScalarNode && n.ShortTag(
 
 func resolveAlias(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
 
+// foldText returns text trimmed, in lower case, and with full-width characters converted to half-width.
 func foldText(text string) string { return strings.ToLower(strings.TrimSpace(width.Fold.String(text))) }
 
 // errorAt returns an error for a node. A typing mistake in the node's line replaces the message, as the likelier cause.
@@ -54,6 +55,7 @@ func (r *fileReader) errorAt(n *yaml.Node, format string, args ...any) error {
 	return lineError(n.Line, format, args...)
 }
 
+// checkLimits adds a node to the size read so far, and refuses a file that is too large or nested too deeply.
 func (r *fileReader) checkLimits(n *yaml.Node, depth int) error {
 	r.size += 1 + len(n.Value)
 	if r.size > 4*MaxBytes {
@@ -104,6 +106,7 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 	return all, nil
 }
 
+// memberText returns the scalar under a key of a mapping, or "".
 func memberText(all []member, key string) string {
 	if m := findFirst(all, func(m member) bool { return foldText(m.key.Value) == key }); m != nil {
 		return m.value.Value
@@ -251,6 +254,7 @@ func isRequired(f reflect.StructField) bool {
 	return !isOmittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), isRequired))
 }
 
+// describeKeys returns the end of an error message that lists the keys of a struct type; "" for any other type.
 func describeKeys(t reflect.Type) string {
 	if t.Kind() != reflect.Struct {
 		return ""

@@ -194,13 +194,15 @@ type Answer struct {
 	Names      *Naming          `json:"names,omitempty"`
 	Clocks     []Act            `json:"clocks,omitempty" doc:"what happens on its way"`
 	Then       string           `json:"then,omitempty" doc:"a line, or back; absent: the next"`
-	// Aside: it leads to a stage that can send the matter back here (then: back), while the period of this one goes on: 申请延期.
+	// Aside marks a detour, such as 申请延期: the answer leads to a stage that can send the case back here (then: back), while this
+	// stage's period keeps running.
 	Aside bool `json:"aside,omitempty"`
 	// SkipsForm: it is given without the fields of its stage, as a refusal or a request for more time is. They may be empty afterwards.
 	SkipsForm bool `json:"skips_form,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as an earlier case however it ends.
 	Pays bool `json:"pays,omitempty"`
-	// Of a public procedure: the resident reads its opinion, or may give the answer with these words (回访, or 补正 where the stage corrects).
+	// In a public procedure, Told shows the answer's opinion to the resident. Resident is the label with which the resident may give
+	// the answer (回访, or 补正 where the stage corrects).
 	Told     bool   `json:"told,omitempty"`
 	Resident string `json:"resident,omitempty"`
 
@@ -321,10 +323,10 @@ type End struct {
 // Reserved names.
 const (
 	Onward   = "next"   // the next line, for silence
-	Back     = "back"   // the stage that has gone aside
-	OwnClock = "stage"  // the period of that stage
-	Unit     = "unit"   // within Each
-	Round    = "period" // within Every
+	Back     = "back"   // as a target: the stage that is on a detour (Answer.Aside)
+	OwnClock = "stage"  // as a clock: the period of the stage that is on a detour
+	Unit     = "unit"   // the current unit within Each
+	Round    = "period" // the number of the current period within Every
 	Yes      = "yes"    // a ticked checkbox
 )
 

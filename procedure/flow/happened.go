@@ -21,6 +21,7 @@ func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
 }
 
+// checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and contradicts no other limit.
 func (c *checker) checkPastDateSetting(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Happened == "":
@@ -69,7 +70,7 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 	return moved
 }
 
-// endsFixedPeriod reports whether a date is computed with a period that the law fixes.
+// endsFixedPeriod reports whether f is a date that is computed by adding a legally fixed period to another date.
 func (f Field) endsFixedPeriod() bool {
 	return f.op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
 }

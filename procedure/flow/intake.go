@@ -34,7 +34,8 @@ type intake struct {
 	*Published
 }
 
-// Intake returns the validator of this version's applications.
+// Intake returns the functions that validate this version's forms, convert them into filings, and read their parties and
+// communities.
 func (p *Published) Intake(r Reads) procedure.Intake {
 	i := intake{r, p}
 	return procedure.Intake{Check: i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned}
@@ -48,6 +49,7 @@ var fieldLimits = map[procedure.FieldType][2]int64{
 	procedure.FieldFile: {usualFiles, maxFiles},
 }
 
+// limit returns the field's maximum (characters, items or value): Most, or the default of its type.
 func (f Field) limit() int64 { return cmp.Or(f.Most, fieldLimits[f.Type][0]*f.scale()) }
 
 // formReader holds the values and findings of a form while it is validated.
@@ -60,6 +62,8 @@ type formReader struct {
 	computedState
 }
 
+// readForm parses and validates a form at the stage who.Stage, and computes its computed fields. Invalid values become findings of
+// the returned reader; a malformed form is an error.
 func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*formReader, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
@@ -163,7 +167,7 @@ func (r *formReader) addError(code string, f Field, format string, args ...any) 
 	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
 }
 
-// addValue validates a value and adds it with its display text. Findings are discarded unless judged is set.
+// addValue validates a value and adds it to r.values with its display text. Its findings are discarded unless judged is set.
 func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
@@ -239,6 +243,7 @@ func (r *formReader) checkNumber(f Field, text string) {
 	}
 }
 
+// checkDate adds findings for a date that is malformed or outside its field's limits, and sets v's display text.
 func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	day, err := calendar.ParseDate(v.Is)
 	if err != nil {
@@ -274,6 +279,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	return err
 }
 
+// checkUnits adds findings for units that are unknown, repeated, too many or outside the filer's area, and sets their names in v.
 func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.limit() {
 		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.limit())
@@ -334,7 +340,8 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed, Derived: r.derived, Persons: persons}, err
 }
 
-// proposeValues suggests values from the register rows that the form names, so that users need not enter them again.
+// proposeValues returns suggested values by field, so that users need not enter them again: the filer's own community, and the
+// values of the register rows that the form names. It adds a finding for each such row.
 func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
 	if own := r.ownCommunity(); own != "" {
@@ -364,7 +371,8 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 	return proposed, nil
 }
 
-// FiledIn returns the unit in which a resident's form is filed. It does not validate the form; Check does.
+// FiledIn returns the unit in which a resident's form is filed: the community that it names, or the district if the case is hidden
+// from that community. It does not validate the form; Check does.
 func (p *Published) FiledIn(raw []byte) string {
 	class := p.Definition.Classify(raw)
 	if class.Discreet {
@@ -406,13 +414,15 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, title, err
 }
 
-// Suppose is part of procedure.Intake: the result is unknown if the stage fills in a field that the order uses.
+// Suppose tells a forecast whether it can go on past a stage. It assumes no facts, and reports Unknown if the stage fills in a
+// field that later lines read. It serves as procedure.Intake.Suppose.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	used := d.usedNames()
 	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil
 }
 
-// Facts selects from a form's values those that the workflow needs.
+// Facts returns what the workflow needs of a form: the case's title, communities and urgency, and the values that lines read. host
+// is the unit that files the case.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	title := []rune(d.titlePrefix(form) + strings.Join(strings.Fields(form.Fill(d.Title)), " "))
 	if len(title) > maxTitle {

@@ -46,6 +46,7 @@ func (d *Definition) splitAnswerVariable(name string) (stage, part string) {
 	return stage, part
 }
 
+// quotedStages returns the stages whose opinion or unit a line's document quotes.
 func (d *Definition) quotedStages(l Line) (stages []string) {
 	for _, name := range l.Issue.variables() {
 		if stage, _ := d.splitAnswerVariable(name); stage != "" {
@@ -68,7 +69,8 @@ func (d *Definition) isPrivate(name string) bool {
 	return f != nil && len(f.Only) > 0
 }
 
-// documentInputs names the values of the workflow that a document uses, apart from its title.
+// documentInputs returns the names of the fields and stages that the workflow must know to issue a line's document. It omits
+// private fields and the variables of the title.
 func (d *Definition) documentInputs(l Line) []string {
 	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return d.describeDottedName(name) != "" || d.isPrivate(name) })
 	return append(names, d.quotedStages(l)...)
@@ -185,8 +187,9 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 	}
 }
 
-// mustReissue reports whether a direct return would skip a document that quotes what the workflow cannot compare: the opinion of the stage
-// that has answered again, or a private field after that stage has sent the form.
+// mustReissue reports whether a direct return (直达) would skip a document whose content may have changed in a way that the
+// workflow cannot compare: it quotes the opinion of the stage list[answered], or a private field after that stage has submitted the
+// form (filled).
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
 		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
@@ -195,6 +198,7 @@ func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, fil
 	})
 }
 
+// allLists returns the top-level list of lines and every nested list.
 func (d *Definition) allLists() [][]Line {
 	all := [][]Line{d.Order}
 	for _, l := range d.Lines() {

@@ -62,7 +62,7 @@ func (d *Definition) fieldsIn(l Line) (fields []Field) {
 	return fields
 }
 
-// Scope names the lists around a line that keep sets of fields.
+// Scope returns the enclosing `each` and `every` lines that give a line one set of fields for each unit or period.
 func (d *Definition) Scope(line string) (s procedure.Scope) {
 	for _, f := range d.enclosingLists(line) {
 		switch {
@@ -76,13 +76,14 @@ func (d *Definition) Scope(line string) (s procedure.Scope) {
 	return s
 }
 
-// SetAt returns the set for which a line is carried out.
+// SetAt returns the unit and the period for which a line is being carried out, as far as they have their own sets of fields.
 func (d *Definition) SetAt(line string, values Values) procedure.Set {
 	s := d.Scope(line)
 	return s.SharedSet(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
 }
 
-// inLane reports whether the fields of a stage belong to its lane.
+// inLane reports whether a stage lies within a `side`, an `each` or a separate `every`. Its fields then belong to its lane, and
+// the workflow takes their values from its answer.
 func (d *Definition) inLane(stage string) bool {
 	return slices.ContainsFunc(d.enclosingLists(stage), func(f enclosingList) bool { return f.line.Every == nil || f.line.Every.Separate })
 }
@@ -90,7 +91,7 @@ func (d *Definition) inLane(stage string) bool {
 // isPerSet reports whether a field has one value for each unit or period.
 func (d *Definition) isPerSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
 
-// isTotal reports whether a field's name means its total at a line.
+// isTotal reports whether a line lies outside the repetition in which f is filled in, so that f's name means its total there.
 func (d *Definition) isTotal(f Field, line string) bool {
 	return !d.Scope(line).IsWithin(d.Scope(f.At))
 }
@@ -104,7 +105,8 @@ func (d *Definition) usesLanes() bool {
 	return len(d.EmptyLaneValues()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
 }
 
-// compileLane returns the procedure.Lane of a stage.
+// compileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own lane, and
+// if so the stages parallel to it.
 func (d *Definition) compileLane(stage string) procedure.Lane {
 	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.fieldsAskedAt(stage)) > 0}
 	if !lane.Own {
@@ -143,7 +145,8 @@ func (d *Definition) InitialLaneValues(l Line) Values {
 	return d.emptyLaneValues(func(f Field) bool { return d.isLater(f.At, l.Name) })
 }
 
-// Own returns the values that the answer of a stage gives to the fields of its lane. form has the values of the answer's facts.
+// Own returns the values of the fields that a stage in a lane fills in, taken from the form that came with its answer. Fields
+// that were left out are returned as empty. It returns nil for a stage outside any lane.
 func (d *Definition) Own(stage string, form Values) Values {
 	own := d.emptyLaneValues(func(f Field) bool { return f.At == stage })
 	for i, v := range own {
@@ -176,7 +179,8 @@ type Cell struct {
 	N     int64         `json:"n"`
 }
 
-// Take records an answer that brought a form. Like the form, it drops what later stages have entered for the same set.
+// Take stores the numbers that a stage's answer has entered for one unit and period (set). Like the form, it drops what later
+// stages have entered for the same set, and the numbers of units that the form no longer lists.
 func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts) {
 	scope := d.Scope(stage)
 	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool {
@@ -193,7 +197,8 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 	s.Assumed = s.Assumed.With(facts.Totals...)
 }
 
-// Totals returns the sums of the numbers within a line that has ended. set is that for which the line itself was carried out.
+// Totals returns the sum of each numeric field over the units or periods of the repeating line l, once l has ended. set is the
+// unit and period for which l itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
 	for _, f := range d.totalledFields(l) {
 		var sum int64
@@ -218,6 +223,7 @@ func (d *Definition) totalledFields(l Line) []Field {
 	return slices.DeleteFunc(d.fieldsIn(l), func(f Field) bool { return !f.isNumeric() || len(f.Only) > 0 })
 }
 
+// totalName returns the key of a field's total after a line, in Sets.Assumed and Step.Totals.
 func totalName(l Line, f Field) string { return l.Name + " " + f.Name }
 
 // unitsField returns the field that lists the units for which a line has sets, or "".
@@ -228,7 +234,8 @@ func (d *Definition) unitsField(line string) string {
 	return ""
 }
 
-// RowAt is Row for a line of a case. Within lists that keep sets it is one row for each set, with columns that name the set.
+// RowAt is Row for an `enter` line of a running case. Where fields are filled in for each unit or period, each gets a row of its
+// own, with further columns that name the unit and the period.
 func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	row, scope := d.Row(*l.Enter), d.Scope(l.Name)
 	row.Set = d.SetAt(l.Name, values)
@@ -250,7 +257,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	return row
 }
 
-// setColumns returns the columns that name the sets of a line.
+// setColumns returns the columns that say to which unit and period a row of a line belongs.
 func (d *Definition) setColumns(line string) (columns []Field) {
 	if of := d.unitsField(line); of != "" {
 		columns = append(columns, Field{Name: procedure.UnitColumn, Title: "填报单位", Type: procedure.FieldUnit, Level: d.Field(of).Level})
@@ -270,7 +277,8 @@ func (f Field) tableName() string {
 	return procedure.TablePrefix + f.At
 }
 
-// setTables returns the tables of the form as fields with columns.
+// setTables returns the tables in which a stored form holds the fields that are filled in for each unit or period. Each is
+// described as a field with columns.
 func (d *Definition) setTables() (tables []Field) {
 	for _, f := range d.Form {
 		if !d.isPerSet(f) {
@@ -345,6 +353,7 @@ func (d *Definition) describeSets(stage string) string {
 // formMembers returns everything that a stored form can contain: the fields and the tables.
 func (d *Definition) formMembers() []Field { return slices.Concat(d.Form, d.setTables()) }
 
+// isUnknownMember reports whether a key of a submitted form is neither a field nor one of setTables.
 func (d *Definition) isUnknownMember(name string) bool {
 	return d.Field(name) == nil && !slices.ContainsFunc(d.setTables(), func(t Field) bool { return t.Name == name })
 }

@@ -121,6 +121,7 @@ type comparison struct {
 	quorums []string
 }
 
+// violations returns a flaw for each legally fixed field, line or order of steps that d, a copy of the template, changes or omits.
 func (w *legalRules) violations(d *Definition) []Flaw {
 	c := &comparison{checker: &checker{d: d}, legalRules: w, names: matchCounterparts(w.template, d)}
 	for _, name := range w.fields {
@@ -141,6 +142,7 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 	return c.flaws
 }
 
+// checkFieldKept adds flaws if the copy lacks a legally required field of the template, or has changed more than its texts.
 func (c *comparison) checkFieldKept(f Field) {
 	mine := c.d.Field(c.names[f.Name])
 	c.at = Flaw{Field: c.names[f.Name], Message: "栏目「" + f.Title + "」"}
@@ -207,6 +209,8 @@ func (c *comparison) checkChoicesKept(f, mine Field) {
 	}
 }
 
+// checkLineKept adds flaws if the copy lacks a legally required line of the template, has changed its conditions or periods, has
+// nested it, or omits figures from its notice.
 func (c *comparison) checkLineKept(l Line) {
 	t, mine := c.template, c.d.Line(c.names[l.Name])
 	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
@@ -244,6 +248,7 @@ func (c *comparison) keepsPeriods(l, mine Line) bool {
 	})
 }
 
+// isNeverShorter reports whether the period p is at least as long as least, on whichever day they begin.
 func isNeverShorter(p, least Period) bool {
 	days := map[calendar.Unit]int{calendar.Workday: 1, calendar.Month: 28, calendar.Year: 365}[p.Unit]
 	return p.Unit == least.Unit && p.N >= least.N || least.Unit == calendar.Day && p.N*days >= least.N

@@ -72,6 +72,7 @@ func newGraph(d *Definition, decided []string) *graph {
 	return g
 }
 
+// linkSuccessors fills in g.after for a list and its nested lists. after is the line that follows the list.
 func (g *graph) linkSuccessors(list []Line, after string) {
 	for _, l := range slices.Backward(list) {
 		g.after[l.Name] = after
@@ -200,6 +201,7 @@ func (r searchResult) find(line string) *vertex {
 	return nil
 }
 
+// pathTo returns the arcs by which the search has reached a vertex, in order.
 func (r searchResult) pathTo(to *vertex) (arcs []arc) {
 	for v := to; r.by[v].from != nil; v = r.by[v].from {
 		arcs = append(arcs, r.by[v])

@@ -50,6 +50,8 @@ func resemblance(template, d *Definition) int {
 // counterparts maps the names of a template's fields and lines to those of a copy. What the copy lacks has no entry.
 type counterparts map[string]string
 
+// matchCounterparts pairs the fields and lines of a template with those of its copy d: by title or name, and lines also by their
+// conditions, dates and fields.
 func matchCounterparts(template, d *Definition) counterparts {
 	m, taken := counterparts{}, map[string]bool{}
 	pair := func(theirs, ours string, same bool) {
@@ -84,6 +86,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 	return m
 }
 
+// sameVerb reports whether two lines are of the same kind, such as two stages or two notices.
 func sameVerb(l, o *Line) bool {
 	verb := func(l *Line) [7]bool {
 		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l)}

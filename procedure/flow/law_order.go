@@ -23,6 +23,7 @@ type orderRule struct {
 	guard []string
 }
 
+// checkOrderKept adds flaws if some path through the copy bypasses or reorders a step that the law fixes in the template.
 func (c *comparison) checkOrderKept() {
 	var decided []string
 	for _, name := range c.lines {
@@ -64,8 +65,8 @@ func (o orderCheck) countingStages() []string {
 	return all
 }
 
-// listGuards returns the guards: the counting stages, each fixed line, and each pair of displays, since either notice may publish
-// a decision.
+// listGuards returns the sets of template lines of which a case may have to pass one: the counting stages, each legally fixed line
+// alone, and each pair of displays, since either notice may publish a decision.
 func (o orderCheck) listGuards() (all [][]string) {
 	if len(o.votes) > 0 {
 		all = append(all, o.countingStages())
@@ -81,19 +82,23 @@ func (o orderCheck) listGuards() (all [][]string) {
 	return all
 }
 
-// searchAvoiding searches without carrying out a line of a guard.
+// searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says whether
+// returns and corrections are followed too.
 func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
 	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
 }
 
-// searchWithoutTest searches without reaching the line test and without failing any test of all, so their order does not matter.
+// searchWithoutTest returns the vertices reachable after the line from without passing the conditional jump test, and without
+// taking any of the conditional jumps in all. So the order of those jumps does not matter.
 func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
 	return g.search(from, func(a arc) bool {
 		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
 	})
 }
 
-// checkRule reports whether the copy obeys one rule, and adds a flaw if not; from and guard are the rule's lines in the copy.
+// checkRule reports whether the copy obeys one rule of order: after the rule's origin and without passing its guard, the copy
+// reaches no end, vote or display that the template does not. Otherwise it adds a flaw. from and guard are the rule's lines in the
+// copy.
 func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
@@ -154,8 +159,8 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
 }
 
-// checkOwnQuorums requires the district's own quorums to be tested before a success, and applies the rules of the template's
-// first failed test to their failure.
+// checkOwnQuorums checks the quorum conditions that the district has added. A vote must pass them before it succeeds, and a
+// failure must obey the same rules of order as the template's first failed vote.
 func (o orderCheck) checkOwnQuorums(guards [][]string) {
 	for _, own := range o.quorums {
 		if slices.ContainsFunc(guards, func(guard []string) bool {
@@ -169,11 +174,13 @@ func (o orderCheck) checkOwnQuorums(guards [][]string) {
 	}
 }
 
+// ourFailures returns the copy's lines that are carried out when a vote has failed or lacks its quorum.
 func (o orderCheck) ourFailures() []string {
 	return slices.Concat(o.names.translateLines(o.failures), o.quorums)
 }
 
-// checkMeetingOrder requires the day to be set, then announced, then waited for.
+// checkMeetingOrder adds a flaw if a vote can be reached before the meeting's day has been set, announced and waited for, in
+// that order.
 func (o orderCheck) checkMeetingOrder() {
 	for _, s := range o.meetings {
 		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
@@ -205,8 +212,9 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	}
 }
 
-// checkHandoverEnds checks the ends at which the template completes a case without any fixed line, because the matter is handed
-// over. In the execution phase, only the stages that hand it over in the template may lead there.
+// checkHandoverEnds adds a flaw if the copy misuses an end at which the template completes a case without any legally fixed line,
+// because the matter is handed over to another body. In the execution phase, only the stages that lead to that end in the
+// template may lead there.
 func (o orderCheck) checkHandoverEnds() {
 	free := o.theirs.searchAvoiding("", o.lines, true)
 	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })

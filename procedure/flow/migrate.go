@@ -78,7 +78,8 @@ func (m *migrator) addNote(format string, args ...any) {
 	}
 }
 
-// checkCase checks what does not depend on the order.
+// checkCase refuses the migration for reasons that do not depend on the order of lines: the case is suspended, paused or joined,
+// or its applicant, communities, form or register entries do not suit the new version.
 func (m *migrator) checkCase(form Refit) {
 	switch at := m.at; {
 	case at.Track == nil:
@@ -106,7 +107,8 @@ func (m *migrator) checkCase(form Refit) {
 	m.requireFields("")
 }
 
-// requireFields refuses a case that is past a stage, or the filing, and lacks one of its required or computed fields that something reads.
+// requireFields refuses the migration if the new version uses a required or computed field of a stage that the case has passed,
+// and the case has no value for it. A new optional field only gets a note. The empty stage is the filing.
 func (m *migrator) requireFields(stage string) {
 	for _, f := range m.next.Form {
 		switch missing := slices.Contains(m.missing, f.Name); {
@@ -130,7 +132,9 @@ func (d *Definition) mentions(field string) bool {
 	return strings.Contains(text, `"`+field+`"`) || strings.Contains(text, "{"+field+"}")
 }
 
-// checkClocks decides on the running clocks of the definition. before are the last operations on them under the old version.
+// checkClocks plans what happens to each running clock of the case: it is stopped if the new version lacks it, and extended if its
+// period has grown. It refuses the migration if the new version starts, pauses or stops the clock elsewhere. before holds the last
+// operation on each clock under the old version.
 func (m *migrator) checkClocks(before map[string]Verb) {
 	known := m.at.Track.Walk.Known
 	for _, old := range m.old.Clocks {
@@ -156,7 +160,8 @@ func (m *migrator) checkClocks(before map[string]Verb) {
 	}
 }
 
-// extendClock extends a running clock if the new period is longer. A deadline never moves earlier, and a missed one stays missed.
+// extendClock plans the extension of a running clock if the new period is longer, and notes any change of period. A deadline never
+// moves earlier, and a missed one stays missed.
 func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) {
 	if k == nil || old.Length() == next.Length() {
 		return
@@ -170,7 +175,8 @@ func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) 
 	m.addNote("「%s」由 %s延长为 %s", title, has, next.Length())
 }
 
-// Deadline returns the last day of a stand after the migration, or the zero date.
+// Deadline returns the last day that the line s, at which the case waits, has after the migration. It returns the zero date if the
+// line has no deadline or its clock is paused.
 func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calendar.Date, error) {
 	k := at.Clock(s.Clock)
 	switch {

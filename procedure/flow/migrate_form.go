@@ -20,7 +20,8 @@ type Refit struct {
 	Missing []string `json:"missing,omitempty"` // required or newly computed fields without a value, also those of later stages
 }
 
-// Refit reads the stored form of a case of the old version under this version. who is its applicant.
+// Refit reads the stored form of a case of the old version under this version, for Migrate. If a stored value cannot be carried
+// over, the result has only Refusal. who is the case's applicant.
 func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw []byte, who procedure.Filer, now time.Time) (Refit, error) {
 	from, to := old.Definition, p.Definition
 	var form map[string]json.RawMessage
@@ -92,8 +93,8 @@ func fieldChangedText(f Field) string {
 	return "新版改了栏目「" + f.Title + "」的类型、选项或范围，已填的内容不能沿用"
 }
 
-// fieldRefusal says why a field of the old version keeps a case from moving. For a private field the answer does not depend on the value,
-// so that a dry run tells nothing about it.
+// fieldRefusal returns why a field of the old version prevents the migration of a case, or "". For a private field the result does
+// not depend on the value, so that a dry run reveals nothing about it.
 func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	next, private := to.Field(f.Name), len(f.Only) > 0
 	switch {
@@ -126,7 +127,8 @@ func widensAccess(from, to *Definition, was, is Field) bool {
 	})
 }
 
-// comparablePart returns a field without its texts and without what is checked against the value or the readers.
+// comparablePart returns f with only the settings that must be equal in both versions of a migration. It clears the texts, and the
+// limits, choices and readers, which are checked separately.
 func (f Field) comparablePart() Field {
 	f.Title, f.Help, f.Optional, f.Choices, f.When, f.Only, f.Shared = "", "", false, nil, nil, nil, ""
 	f.Most, f.Least, f.Within, f.Ahead, f.Happened = 0, 0, "", nil, ""

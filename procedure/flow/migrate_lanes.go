@@ -7,7 +7,7 @@ import "slices"
 
 const changedLanes = "本件已经到了同时办理、逐个单位或定期办理的步骤，新版改了其中各自填写的栏目，或者新用到了它们"
 
-// sameLanes reports whether the values of lanes under the old version are sufficient for the next.
+// sameLanes reports whether two versions have the same fields in their lanes, and the next reads none of them that the old did not.
 func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {
@@ -24,7 +24,7 @@ func sameLanes(old, next *Definition) bool {
 	})
 }
 
-// checkLanes refuses a case that is in or past lanes whose fields have changed.
+// checkLanes refuses the migration of a case that is in or past lanes whose fields have changed.
 func (m *migrator) checkLanes() {
 	if m.at.Track == nil || sameLanes(m.old, m.next) {
 		return

@@ -14,15 +14,15 @@ import (
 type migrationWalk struct {
 	*migrator
 	from    []Line // the list in the old version
-	track   *Track // through it
+	track   *Track // the case's track through from
 	before  Values // the form and the answers under each version
 	after   Values
 	walk    Walk // its Known are the answers up to its line
 	carried []Done
 }
 
-// migrateList walks the new version of a list as far as the track has come in the old one. It also returns the answers on that
-// path.
+// migrateList walks the new version of a list, to, as far as the case's track t has come in the old version, from. It returns the
+// new track and the answers on its path, or sets m.Refusal if the case cannot reach the same position.
 func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track, Values) {
 	r := &migrationWalk{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
 	out := &Track{ID: t.ID, Own: t.Own}
@@ -67,7 +67,8 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	return out, r.walk.Known
 }
 
-// stillHolds evaluates the new conditions. Unchanged ones keep their result held, because values may have been revised since.
+// stillHolds reports whether the conditions next hold for the case under the new version. If they equal the old conditions and
+// evaluate alike under both versions, it returns their recorded result, held: values may have been revised since.
 func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
 	if slices.EqualFunc(old, next, equalJSON) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
@@ -75,7 +76,8 @@ func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
 	return r.is.With(r.walk.Known...).Hold(next)
 }
 
-// replayLine advances the walk over one line that lies before the case's position.
+// replayLine advances the walk over one line of the new version that lies before the case's position, with the result that the
+// case had there. It refuses the migration if the line is required and the case has not passed it in the same way.
 func (r *migrationWalk) replayLine(to []Line) {
 	line := to[r.walk.At]
 	var old *Line
@@ -132,7 +134,8 @@ func (r *migrationWalk) replayLine(to []Line) {
 	r.walk = next
 }
 
-// pastResult returns the result of a display, a wait or a linked case that the case has passed.
+// pastResult returns the result of a display, a wait or a linked case that the case has passed. It refuses the migration if the
+// new version reads a figure of a vote that was not stored.
 func (r *migrationWalk) pastResult(old Line) Result {
 	known := r.track.Walk.Known
 	result := Result{Answer: procedure.Answer(known.Get(old.Name).Is)}
@@ -153,6 +156,7 @@ func (r *migrationWalk) pastResult(old Line) Result {
 	return result
 }
 
+// recordClockActs notes in r.clocks whether each clock is running, paused or stopped after these operations.
 func (r *migrationWalk) recordClockActs(acts ...Act) {
 	for _, a := range acts {
 		switch was := r.clocks[a.Clock]; {
@@ -216,7 +220,8 @@ func (r *migrationWalk) noteUnchangedWait(old, line Line) {
 	}
 }
 
-// migrateLanes walks the lists within a line. If one lane has jumped out of them, only that lane counts.
+// migrateLanes calls migrateList for each list within a line, and returns their new tracks and the line's result. If one lane has
+// jumped out of the lists, only that lane counts.
 func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Track, result Result) {
 	from, to := old.Lists(), line.Lists()
 	left := slices.IndexFunc(tracks, func(t *Track) bool { return t.Walk.Out != "" })
@@ -286,7 +291,8 @@ func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	r.carried = append(r.carried, done)
 }
 
-// migrateOpenStage reports whether the open stage is asked again. Its tasks stay if only its texts, answers or period have changed.
+// migrateOpenStage plans the migration of the stage at which the case waits, or refuses it. It reports whether the stage must be
+// asked again. If only its texts, answers or period have changed, its tasks stay open and its clock may be extended.
 func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	s, asking := line.Ask, cmp.Or(r.track.Asking, &Asking{})
 	r.recordClockActs(Act{Do: Start, Clock: s.On})
@@ -331,6 +337,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	return true
 }
 
+// sameHolders reports whether a stage is assigned to the same holders, who sign in the same way, in both versions.
 func sameHolders(old, next *Definition, was, is *Stage) bool {
 	return equalJSON(was.Who, is.Who) && equalJSON(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equalJSON(was.Quorum, is.Quorum)
 }
@@ -362,7 +369,7 @@ func counterpartIndex(from, to []Line, l Line) int {
 	return named
 }
 
-// kind returns the key of a line's verb.
+// kind returns a key that is equal for lines with the same verb, such as ask or show.
 func (l Line) kind() string {
 	if l.Ask != nil {
 		return "ask"
@@ -378,7 +385,8 @@ func (l Line) isIncidental() bool {
 	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
 }
 
-// comparablePart returns a line without what may change while a case is at it or past it: texts, periods and the lists within it.
+// comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It clears the
+// name, conditions, texts, periods and nested lists.
 func (l Line) comparablePart() Line {
 	l.Name, l.When, l.Side = "", nil, slices.Clone(l.Side)
 	for i := range l.Side {
@@ -403,7 +411,7 @@ func (l Line) comparablePart() Line {
 	return l
 }
 
-// comparablePart returns a stage without what may change while its tasks stay open.
+// comparablePart returns s with only what must be equal in both versions of a migration for its tasks to stay open.
 func (s Stage) comparablePart() Stage {
 	s.Answers = []Answer{{Aside: s.hasDetour()}}
 	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), textIf(s.Silence != "", Onward)

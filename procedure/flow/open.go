@@ -105,6 +105,7 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 	return c.flaws
 }
 
+// findChain returns a path of procedures along edges that begins with from and ends with to, or nil. It adds those visited to seen.
 func findChain(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
 	if from == to {
 		return []procedure.Kind{to}

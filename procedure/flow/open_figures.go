@@ -45,6 +45,7 @@ func (l Line) figureFields() []Field {
 	return nil
 }
 
+// findFigure returns the field that describes a figure of a vote or election, such as vote.cast, or nil for any other name.
 func (d *Definition) findFigure(name string) *Field {
 	line, _, dotted := strings.Cut(name, ".")
 	if !dotted || d.Line(line) == nil {
@@ -53,7 +54,8 @@ func (d *Definition) findFigure(name string) *Field {
 	return findFirst(d.Line(line).figureFields(), func(f Field) bool { return f.Name == name })
 }
 
-// isShareOfFigure reports whether a test compares a figure with one that bounds it.
+// isShareOfFigure reports whether a test of a share compares a vote's figure with a figure that contains it, such as the ballots
+// cast with all voters.
 func (d *Definition) isShareOfFigure(t Test) bool {
 	for f := d.findFigure(t.Of); f != nil; f = d.findFigure(f.Within) {
 		if f.Within != "" && f.Within == t.Share.Of {
@@ -68,7 +70,7 @@ func (d *Definition) ReadsWinners(line string) bool {
 	return slices.Contains(d.usedNames(), line+figureWinners)
 }
 
-// Figures returns the values that a line learns from the result of its linked case.
+// Figures returns the result of the vote or election that a line has opened as values for later lines, named <line>.<figure>.
 func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 	number := func(n int64) string { return strconv.FormatInt(n, 10) }
 	known := map[string]string{figureAll: number(r.All), figureCast: number(r.Cast), figureAgreed: number(r.Agreed), figureSeated: number(r.Seated),

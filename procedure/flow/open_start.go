@@ -52,6 +52,8 @@ func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Sta
 	return s
 }
 
+// compileOpen adds to p the stages of a line that opens a child case: its StartStage, if a post files the child, and its
+// FailureStage.
 func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 	if o := l.Open; o.Who != nil {
 		s := d.StartStage(l.Name)

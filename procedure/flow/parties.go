@@ -28,7 +28,7 @@ func (d *Definition) recusedParties(seat procedure.Seat) []procedure.PartyKind {
 	return []procedure.PartyKind{accused}
 }
 
-// Concerned returns the communities that a form names as those concerned; none if that is the unit which files.
+// Concerned returns the codes of the communities that a form names in Definition.Concerned, or nil if there is no such field.
 func (i intake) Concerned(raw []byte) []string {
 	var form map[string]json.RawMessage
 	var one string

@@ -34,12 +34,12 @@ type RunningClock struct {
 
 // Track is a walk through one list, with the lines that it has carried out.
 type Track struct {
-	ID   int    `json:"id,omitempty"` // while it goes on; 0: it has ended
+	ID   int    `json:"id,omitempty"` // identifies a walk in progress; 0 once it has ended
 	Walk Walk   `json:"walk"`
 	Own  Values `json:"own,omitempty"`  // what it began with, beside the values of the list around it
 	Done []Done `json:"done,omitempty"` // the current line is the last
 
-	Asking *Asking `json:"asking,omitempty"` // of the current line, if that is a stage
+	Asking *Asking `json:"asking,omitempty"` // the open round, if the current line is a stage
 	Again  bool    `json:"again,omitempty"`  // after a migration: the current stage is asked again
 }
 

@@ -17,7 +17,8 @@ type Published struct {
 	Procedure  procedure.Procedure
 }
 
-// Publish builds a Published version from the text of a definition that has passed Check.
+// Publish compiles the text of a definition that has passed Check into a Published version, with the form's schema and layout. It
+// stores nothing.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var d Definition
 	if err := json.Unmarshal(text, &d); err != nil || !IsReadableFormat(d.Format) {
@@ -34,9 +35,10 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	return &Published{&d, text, p}, err
 }
 
+// schema returns the JSON Schema of the definition's form.
 func (d *Definition) schema() (json.RawMessage, error) { return objectSchema(d.Name, d.formMembers()) }
 
-// objectSchema describes a form, or a row of a table.
+// objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table.
 func objectSchema(title string, fields []Field) (json.RawMessage, error) {
 	var properties [][]byte
 	required := []string{}
@@ -63,6 +65,7 @@ func (f Field) isMandatory() bool {
 // lists the other mandatory fields as needed.
 func (f Field) isAlwaysAsked() bool { return f.At == "" && len(f.When) == 0 }
 
+// schema returns the JSON Schema of the field.
 func (f Field) schema() map[string]any {
 	s := map[string]any{"title": f.Title, "type": "string"}
 	if f.Computed != nil {
@@ -188,6 +191,7 @@ func (f Field) widget() string {
 	return ""
 }
 
+// widget is Field.widget, except that a field which names a register's row gets the control that suggests existing names.
 func (d *Definition) widget(f Field) string {
 	if e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil {
 		return "register:" + e.Register
@@ -195,7 +199,8 @@ func (d *Definition) widget(f Field) string {
 	return f.widget()
 }
 
-// mergesByName reports whether a name finds the row of an entry. Only then does a form suggest names and take values from the row.
+// mergesByName reports whether entries with the same name share one row of e's register. Only then does a form suggest names and
+// take values from the row.
 func (d *Definition) mergesByName(e Entry) bool {
 	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }

@@ -6,12 +6,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// markJudging marks the stages at which the post that files a case would approve it, so that the applicant is recused from them.
-// Such a stage can reject the application, or agrees to it where no other post is ever asked.
+// markApplicantRecusal sets Judges and Screens on the stages of p that are held by a post which may also file the case.
 //
-// The exception is a first check by a post that files for others (a community's committees, a post that enters residents'
-// applications, or one of several posts that may file), if a post follows that cannot file or is of another level. An applicant
-// who filed in another post is still recused from that check.
+// Judges recuses every applicant. It is set on a stage that decides the application, and on one that agrees to it where no other
+// post is ever asked. It is not set on a first check: a stage of a post that files for others (a community's committees, a post
+// that enters residents' applications, or one of several posts that may file), followed by a post that cannot file or is of
+// another level.
+//
+// Screens recuses only an applicant who filed in another post. It is set on a deciding stage, including such a first check, that
+// can agree or that comes before every stage of a post which cannot file.
 func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
@@ -30,8 +33,8 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 	}
 }
 
-// markCallBacks excludes from a call back (回访), the stage that a resident may answer, those whose work it asks about: the holders
-// of other posts' stages that reply to the resident.
+// markCallBacks sets Confirms on each call-back stage (回访), which asks whether the resident is satisfied. It lists the stages of
+// other posts that reply to the resident, so that the users who wrote those replies are recused from the call-back.
 func markCallBacks(stages []procedure.Stage) {
 	for i := range stages {
 		s := &stages[i]
@@ -66,8 +69,8 @@ func (d *Definition) rejects(stage *Line) bool {
 	})
 }
 
-// choosesEnd reports whether a stage decides how the case ends, whatever the ends' states: an answer reaches another end than
-// consent does, or all answers end the case and not in the same way.
+// choosesEnd reports whether the answer to a stage decides at which `end` line the case closes: some answer reaches an end that
+// consent does not, or every answer ends the case and not all at the same line.
 func (d *Definition) choosesEnd(stage *Line) bool {
 	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers
 	ends := make([][]*Line, len(answers))

@@ -14,7 +14,7 @@ type Written struct {
 	States               []string
 }
 
-// Registers returns what the definition writes, once for each register.
+// Registers returns, for each register that the definition writes into, the columns and states that it writes.
 func (d *Definition) Registers() (all []Written) {
 	entries := d.registerEntries()
 	for _, e := range entries {
@@ -33,6 +33,7 @@ func (d *Definition) Registers() (all []Written) {
 	return all
 }
 
+// appendMissing appends the texts that are neither empty nor in list already.
 func addNew(list []string, texts ...string) []string {
 	for _, text := range texts {
 		if text != "" && !slices.Contains(list, text) {
@@ -42,8 +43,8 @@ func addNew(list []string, texts ...string) []string {
 	return list
 }
 
-// CheckPast validates values that were recorded outside of any case, as the form would. No field is required and no day has to lie ahead.
-// Units, rows and files are left to the caller.
+// CheckPast validates values that are imported into a register without a case, as the form would. No field is required and no day
+// has to lie ahead. Units, rows and attachments are left to the caller.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {
 	r := &formReader{intake: intake{Published: &Published{Definition: d}}, today: today}
 	for _, f := range d.Form {

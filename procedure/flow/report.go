@@ -21,13 +21,14 @@ type Reopening struct {
 // reopenedPrefix begins the title of a reopened case, which every list and message shows.
 const reopenedPrefix = "【重办】"
 
-// usesReporting reports whether a definition has any construct of this file.
+// usesReporting reports whether a definition uses emergencies, reopening, joined cases, revised fields or conditional silence.
 func (d *Definition) usesReporting() bool {
 	return len(d.Urgent) > 0 || d.Reopen != nil || d.Joins() || d.isRevisable() || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 		return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
 	})
 }
 
+// isRevisable reports whether some answer revises fields of the filing (更正).
 func (d *Definition) isRevisable() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return len(l.Ask.RevisedFields()) > 0 })
 }
@@ -60,6 +61,7 @@ func (d *Definition) SetOnReopening(field string) bool {
 	return d.Reopen != nil && (field == d.Reopen.Mark || field == d.Reopen.Reason)
 }
 
+// titlePrefix returns the marks that begin the title of an urgent or a reopened case, or "".
 func (d *Definition) titlePrefix(form Values) string {
 	return textIf(d.IsUrgent(form), "【紧急】") + textIf(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
@@ -70,7 +72,7 @@ type Class struct {
 	Discreet, Urgent bool
 }
 
-// Classify reads the class of a stored form.
+// Classify returns a stored form's community, whether the case is hidden from that community, and whether it is an emergency.
 func (d *Definition) Classify(raw []byte) Class {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // the intake refuses one that cannot be read
@@ -132,6 +134,7 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 	}
 }
 
+// addReportingStatements appends the descriptions of the settings for emergencies and reopening, for Differences.
 func (d *Definition) addReportingStatements(all *statements) {
 	all.add("10", "紧急事项", d.describeTests(d.Urgent))
 	words := ""

@@ -45,7 +45,7 @@ func (d *Definition) objectionStages() (stages []string) {
 	return stages
 }
 
-// involvesResidents reports whether a definition has one of the constructs of this file.
+// involvesResidents reports whether residents can act in a running case: object to a notice, or correct their application.
 func (d *Definition) involvesResidents() bool {
 	return len(d.objectionStages()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.isCorrectedByResident() })
 }

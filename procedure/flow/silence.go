@@ -50,6 +50,7 @@ func isDecision(l *Line) bool {
 	return isHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].isConsent())
 }
 
+// isApproval reports whether a line approves the application: it starts the execution phase, or ends the case as completed.
 func isApproval(l *Line) bool {
 	return l.Phase != "" || l.End != nil && l.End.State == procedure.Completed
 }
@@ -70,7 +71,8 @@ func newRoutes(d *Definition, own *Line, values Values) *routes {
 	return g
 }
 
-// linkSuccessors chains the lines of a list. Lanes follow each other, since all must end; those beside the stage itself do not follow from it.
+// linkSuccessors fills in g.after for a list and its nested lists; after is the line that follows the list. Parallel lanes are
+// chained one after the other, since all must end, except those beside the stage g.own, which do not follow from its answer.
 func (g *routes) linkSuccessors(list []Line, after *Line) {
 	for i := len(list) - 1; i >= 0; i-- {
 		l, lane := &list[i], after
@@ -146,7 +148,8 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 	return reached
 }
 
-// canComplete reports whether the case can be completed after an answer without passing the stage again or the line without.
+// canComplete reports whether the case can still be completed after the answer a to the stage g.own, without passing that stage
+// again. If the argument without is not nil, the path must avoid that line too.
 func (g *routes) canComplete(a Answer, without *Line) bool {
 	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && isApproval(l) })
 }

@@ -8,6 +8,7 @@ import (
 
 // Stages that another system answers. It reports facts and results; people decide.
 
+// compileAwaited describes the answers and fields of a stage to the external system that answers it.
 func (d *Definition) compileAwaited(l Line) procedure.Awaited {
 	a := procedure.Awaited{Step: l.Name, Title: l.Ask.Title}
 	for _, answer := range l.Ask.Answers {
@@ -103,4 +104,5 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 	return ""
 }
 
+// isHumanStage reports whether a line is a stage that people answer, not an external system.
 func isHumanStage(l *Line) bool { return l.Ask != nil && l.Ask.System == "" }

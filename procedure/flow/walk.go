@@ -21,9 +21,9 @@ type Walk struct {
 
 // Result is the outcome of a line. The zero value means done or skipped.
 type Result struct {
-	Answer   procedure.Answer // of a stage, or how a linked case has ended
-	Named    procedure.Holder
-	Also     []procedure.Holder // where several people are named
+	Answer   procedure.Answer   // a stage's answer, or how a linked case or a display has ended
+	Named    procedure.Holder   // the assignee that the answer names (派单)
+	Also     []procedure.Holder // further assignees, if it names several people
 	ReturnTo string
 	Mode     procedure.ReturnMode
 	Go       string // the line to jump to, named by the line itself or by a nested list
@@ -60,7 +60,8 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	return w, acts
 }
 
-// applyAnswer records the answer of a stage, and returns the line to which it leads and its clock operations.
+// applyAnswer records the answer of a stage in w. It returns the name of the line to which the answer leads, "" for the next line,
+// and the clock operations to apply.
 func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
 	straight := w.Straight
 	w.Straight = ""

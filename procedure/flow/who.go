@@ -27,7 +27,7 @@ const (
 	maxQuorum     = 200
 )
 
-// placedSeat converts a Who at one of the built-in places.
+// placedSeat converts w into a procedure.Seat. w.At must be a procedure.Where, not a field or an assignee's name.
 func (w Who) placedSeat() procedure.Seat {
 	seat := procedure.Seat{Role: w.Role, Where: procedure.Where(w.At), Everyone: w.Everyone}
 	if len(w.Units) == 0 {
@@ -50,7 +50,7 @@ func (d *Definition) ChoosesPeople(w Who) bool {
 	return n != nil && n.People > 0
 }
 
-// maxSeats returns how many seats a Who has at most, or 0 if that depends on the district or the case.
+// maxSeats returns how many holders a stage assigned to w has at most, or 0 if that depends on the district or the case.
 func (d *Definition) maxSeats(w Who) int {
 	switch n := d.findNaming(w.At); {
 	case n != nil:
@@ -71,6 +71,7 @@ type locatedWho struct {
 	at Flaw
 }
 
+// allWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its location for flaws.
 func (d *Definition) allWhos() []locatedWho {
 	all := []locatedWho{{d.Above, Flaw{Message: "超期报给谁"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {

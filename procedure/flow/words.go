@@ -30,6 +30,8 @@ func (d *Definition) Words() []Wording {
 	return all
 }
 
+// forEachNumbered calls each for every line of a list and its nested lists, with the line's outline number (3.1) and depth. above
+// is the prefix of the numbers.
 func (d *Definition) forEachNumbered(list []Line, above string, depth int, each func(l Line, no string, depth int)) {
 	for i, l := range list {
 		no := above + strconv.Itoa(i+1)

@@ -139,7 +139,7 @@ func workdays(figure string) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: calendar.Workday}
 }
 
-// Execution is the basis on which a matter ends by itself.
+// Execution is the basis on which admitted work ends without a decision.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
 // Rejection returns the outcome of an application that the joint meeting has turned down.
@@ -161,7 +161,7 @@ func Supervisor() procedure.Seat { return supervisor }
 // Office returns the seat of the 准入办.
 func Office() procedure.Seat { return office }
 
-// Target returns the seat of one community concerned.
+// Target returns the seat of the director of one community that is to do the work.
 func Target() procedure.Seat { return community }
 
 // Procedure returns the procedure's definition for the catalogue.

@@ -31,12 +31,12 @@ func (f Form) hasSimilarTitle(title string) bool {
 	return rules.Likeness(f.Title, title) >= minTitleLikeness
 }
 
-// overlapsInTime reports whether the periods of two matters overlap. One without an end goes on.
+// overlapsInTime reports whether the work periods of two applications overlap. A period without an end date never ends.
 func (f Form) overlapsInTime(o Form) bool {
 	return (f.End.IsZero() || !f.End.Before(o.Start)) && (o.End.IsZero() || !o.End.Before(f.Start))
 }
 
-// Stage returns a one-word status of a running application. Nothing more is disclosed to those who may not see it.
+// Stage returns a one-word status of a running application, for users who may not open its case.
 func (r Running) Stage() string {
 	if r.State == procedure.Executing {
 		return "执行中"

@@ -18,15 +18,15 @@ type Context struct {
 	Figures     map[string]int64
 	Sources     rules.Sources
 	Items       []rules.Item // the three lists in force
-	NoList      bool         // the district has none yet
-	Running     []Running    // what others, and this department, have applied for
+	NoList      bool         // the district has no lists yet
+	Running     []Running    // open applications for the same work, by any department
 	Rejected    []Rejected   // the applications with an alike title that the joint meeting has rejected, newest first
 	Communities []string     // unit codes of the district's communities
-	// Uncovered are the form's communities that an admitted item does not bind, by the item's number.
+	// Uncovered maps the number of an admitted list item to the form's communities that the item does not bind.
 	Uncovered map[string][]string
 	// Earlier is the case that Renews or Reapplies names, when the applicant's unit has it.
 	Earlier map[string]Earlier
-	// Filed is the day on which a form was filed that is being corrected (补正): its lead time counts from there. Zero: today.
+	// Filed is the filing day of a form under correction (补正), from which its lead time counts. It is zero for a new form.
 	Filed calendar.Date
 }
 
@@ -34,7 +34,7 @@ type Context struct {
 type Earlier struct {
 	State     procedure.CaseState
 	Reapplied int    // how often its matter has been applied for again
-	Reason    string // for which it was rejected
+	Reason    string // the joint meeting's reason for rejecting it
 }
 
 // Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
@@ -71,7 +71,7 @@ func (k *checker) checkTexts(f Form) {
 	}
 }
 
-// checkText checks one text field. One with the limit of a title takes a single line.
+// checkText blocks a text that is too long, or blank although need is true. A text whose limit is maxTitle must be one line.
 func (k *checker) checkText(field, label, text string, limit int, need bool) {
 	switch n := utf8.RuneCountInString(text); {
 	case need && strings.TrimSpace(text) == "":
@@ -83,6 +83,7 @@ func (k *checker) checkText(field, label, text string, limit int, need bool) {
 	}
 }
 
+// checkTerm checks that the start and end dates agree with each other and with the kind of term (temporary or long-term).
 func (k *checker) checkTerm(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
@@ -99,7 +100,7 @@ func (k *checker) checkTerm(f Form) {
 	}
 }
 
-// blockFarDates blocks a day whose year is probably mistyped, and reports whether it has.
+// blockFarDates blocks a start or end date whose year is probably mistyped, and reports whether it found one.
 func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
 	case f.Start.Year > lastStart:
@@ -112,6 +113,7 @@ func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 	return true
 }
 
+// checkDates checks the term and the lead time before the start. An urgent application needs a declared emergency instead.
 func (k *checker) checkDates(f Form, c Context) {
 	k.checkTerm(f)
 	if f.Start.IsZero() {
@@ -161,6 +163,7 @@ func (k *checker) suggestEarliestStart(f Form, c Context) {
 	}
 }
 
+// checkMoney checks the funds and the workload for each community.
 func (k *checker) checkMoney(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
@@ -202,7 +205,7 @@ type burden struct {
 	text  string
 }
 
-// listBurdens returns the demands that are warned of, always in the same order.
+// listBurdens returns the four demands that bring a warning, always in the same order; on says whether the form makes each.
 func listBurdens(f Form) []burden {
 	return []burden{
 		{f.Demands.Plaque, "plaque", "挂牌"}, {f.Demands.Body, "body", "设立机构"}, {f.Demands.Ledger, "ledger", "另建台账"},
@@ -210,7 +213,7 @@ func listBurdens(f Form) []burden {
 	}
 }
 
-// warnOfDemands warns of each burden that a form asks for. format takes its name.
+// warnOfDemands warns of each burden that a form asks for. format is the message, with a %s for the burden's name.
 func (k *checker) warnOfDemands(f Form, format string) {
 	for _, d := range listBurdens(f) {
 		if d.on {
@@ -237,6 +240,7 @@ const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交�
 // NoList is the message for a district that has no lists yet.
 const NoList = "本区还没有清单"
 
+// checkLists matches the form against the district's task lists. It blocks work on the negative list, and warns of listed work.
 func (k *checker) checkLists(f Form, c Context) {
 	if c.NoList {
 		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
@@ -271,8 +275,8 @@ func (k *checker) checkLists(f Form, c Context) {
 		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
 }
 
-// checkNegativeMention handles an item of the negative list that only the content matches. With a stated reason the reviewers decide. The urgent path
-// takes no reason, because it reaches the communities before any review.
+// checkNegativeMention blocks a form whose content, but not its title, matches an item of the negative list. If the form states a
+// reason it only warns, and the reviewers decide. An urgent form is always blocked: it reaches the communities before any review.
 func (k *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	words := strings.Join(hit.Words, "」「")
 	const found = RefusalText + "查到的是「社区做什么」里的「%s」："

@@ -64,7 +64,7 @@ func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
 	}
 }
 
-// checkDecision is Check for the answer of the joint meeting.
+// checkDecision validates the form that the joint meeting submits, against the scope that was applied for and the negative list.
 func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date) (procedure.Check, error) {
 	applied, err := i.loadAppliedScope(ctx, who.Case)
 	if err != nil {
@@ -89,7 +89,7 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
 }
 
-// checkStruckDemands warns if the meeting has struck a demand and left the text of the work as it was, which may still ask for it.
+// checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may still ask for it.
 func checkStruckDemands(decided, reviewed Form) []procedure.Finding {
 	var struck []string
 	kept := listBurdens(decided)

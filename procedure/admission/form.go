@@ -66,7 +66,7 @@ type Facts struct {
 	Fen         int64         `json:"fen,omitempty"` // for each community; the facts of earlier releases lack it
 }
 
-// Total returns the money of a number of communities, in yuan.
+// Total returns the funds for the given number of communities, formatted in yuan.
 func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(communities)) }
 
 // Facts returns what the workflow needs; texts stay in the database.

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// RefusedAnswers is part of procedure.Intake: work whose last day has passed is admitted only with new dates.
+// RefusedAnswers refuses the joint meeting's plain approval once the work's last day has passed: the work then needs new dates.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil

@@ -14,7 +14,7 @@ import (
 // same work.
 type intake struct{ procedure.Reads }
 
-// Intake returns the validator of applications.
+// Intake returns the functions that validate and file applications, and that derive their entries on the district's list.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -23,7 +23,8 @@ func Intake(r procedure.Reads) procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake.
+// Check validates an application, or the joint meeting's changes to it. For an application it also returns the matches on the
+// lists, the funds and the timetable, and fills in "reapplies" if the form repeats a rejected application.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -80,7 +81,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	return c, err
 }
 
-// withMissingFunds warns of a form that leaves the funds out. Form reads that as 0, which is a lawful entry.
+// withMissingFunds returns found, with a warning added if raw omits the funds. Form reads that as 0, which is a lawful entry.
 func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding {
 	var given struct{ Fen *int64 }
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
@@ -90,6 +91,7 @@ func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding 
 	return found
 }
 
+// planTimetable returns the due days of an application filed now, up to the funding, if every stage uses its full period.
 func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
@@ -120,7 +122,8 @@ func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, 
 	return t.Plan, nil
 }
 
-// loadEarlierCases looks up the cases that an application refers to; only the applicant's own unit counts.
+// loadEarlierCases returns, by number, the cases that an application renews or repeats. It leaves out the cases of other units,
+// and claims the applicant's unit if the application repeats one.
 func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
@@ -153,7 +156,7 @@ func filedOn(who procedure.Filer) calendar.Date {
 	return calendar.DateOf(who.Filed)
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of an application. A reapplication is linked to the first application for its work.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -175,7 +178,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 // maxAlike bounds the applications for the same work that a check names.
 const maxAlike = 20
 
-// findRunningDuplicates returns the admissions under way in a district that ask for the same work as a form. One that cannot be read any more is left out.
+// findRunningDuplicates returns up to maxAlike open admissions of a district that ask for the same work as a form. It skips
+// forms that no longer parse.
 func (i intake) findRunningDuplicates(ctx context.Context, district string, f Form) ([]Running, error) {
 	var out []Running
 	for a, err := range i.RunningTitled(ctx, district, Kind, f.hasSimilarTitle) {
@@ -192,7 +196,7 @@ func (i intake) findRunningDuplicates(ctx context.Context, district string, f Fo
 	return out, nil
 }
 
-// Alike is part of procedure.Intake.
+// Alike returns the other open applications for the same work as a case, except those that renew it or that it renews.
 func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil {
@@ -208,6 +212,7 @@ func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase
 	return out, err
 }
 
+// loadFiledForm returns a case and its current form. Both are zero if there is no such case.
 func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Filed, Form, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {
@@ -217,8 +222,8 @@ func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Fil
 	return *kase, form, err
 }
 
-// Publishes is part of procedure.Intake: the entry as it will appear on the list, with the conditions that have been set so far. A
-// matter that is in execution is listed already.
+// Publishes previews the list entry that a case will add, with the conditions set so far. The preview is empty unless the case
+// still awaits approval: work in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || kase.State != procedure.Running {

@@ -40,8 +40,8 @@ func (f Form) findRepeatedRejection(c Context) string {
 	return ""
 }
 
-// derivedReapplication returns the rejected application that a new form counts as repeating; empty: none. A rejection no longer counts
-// once a later application of the unit for the same matter has been admitted.
+// deriveReapplication returns the number of the rejected application that a new form counts as repeating, or "". A rejection no
+// longer counts once a later application of the unit for the same work has been admitted.
 func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
 	number := f.findRepeatedRejection(c)
 	if number == "" {
@@ -67,7 +67,7 @@ func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.
 	return number, nil
 }
 
-// checkReapplication checks the limit on applying again, and tells of rejected applications that the form resembles.
+// checkReapplication checks the limit on applying again, and warns of rejected applications that the form resembles.
 func (k *checker) checkReapplication(f Form, c Context) {
 	named := 0
 	for _, r := range c.Rejected {
@@ -121,7 +121,8 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 	return out, nil
 }
 
-// loadReappliedCase describes a case that an application applies for again. All applications for one matter count against its first one.
+// claimAndLoadReappliedCase claims the applicant's unit, and returns the state, the number of reapplications and the reason for
+// rejection of a case that is applied for again. All applications for the same work count against the first.
 func (i intake) loadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
@@ -142,7 +143,7 @@ func (i intake) loadReappliedCase(ctx context.Context, named procedure.Filed, wh
 	return e, err
 }
 
-// firstApplication follows a chain of applications for one matter back to the first, and returns it with the number of its followers.
+// firstApplication follows a chain of reapplications back, and returns the first case's number and its count of reapplications.
 func (i intake) firstApplication(ctx context.Context, number string) (first string, followers int, err error) {
 	for number != "" {
 		filed, err := i.Filed(ctx, number)

@@ -17,7 +17,7 @@ func (f Form) Work(communities []string, conditions string) procedure.Work {
 	return w
 }
 
-// Item returns the entry of the district's list, as far as the workflow knows it.
+// Item returns the work's entry for the district's list, with the fields that the facts hold. number is the case number.
 func (f Facts) Item(number string) procedure.ListItem {
 	item := procedure.ListItem{Title: f.Title, Kind: "assist", Department: f.Department,
 		Part: "按准入决定协助", Frequency: "按次", Basis: f.Legal, Case: number}
@@ -27,7 +27,8 @@ func (f Facts) Item(number string) procedure.ListItem {
 	return item
 }
 
-// ListEntry is part of procedure.Intake: what the form asks for, on the conditions of the joint meeting.
+// ListEntry returns the admitted work with the joint meeting's conditions, or nil if the form does not parse. names maps unit
+// codes to names.
 func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]string) ([]string, error)) (*procedure.Work, error) {
 	f, err := Parse(form)
 	if err != nil {
@@ -42,7 +43,7 @@ func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]str
 	return &w, err
 }
 
-// ListNotice is part of procedure.Intake: what the notice of the change says about the work, a line each.
+// ListNotice returns the rows that describe admitted work in the notice of a list change.
 func (intake) ListNotice(w procedure.Work) blocks.Body {
 	var conditions blocks.Body
 	if w.Conditions != "" {
@@ -56,6 +57,7 @@ func (intake) ListNotice(w procedure.Work) blocks.Body {
 		blocks.Pair("涉及社区", strings.Join(w.Communities, "、")), blocks.Pair("时间", period))
 }
 
+// formatDay converts an ISO date to its long Chinese form. It returns any other text unchanged.
 func formatDay(day string) string {
 	d, err := calendar.ParseDate(day)
 	if err != nil {

@@ -38,6 +38,7 @@ func FromFormerText(text string) Body {
 	return all
 }
 
+// parseLeadingRows returns a row for each line of the form 项目：内容, and stops at the first other line.
 func parseLeadingRows(lines []string) (rows []Row) {
 	for _, line := range lines {
 		line = strings.TrimSpace(line)
@@ -51,6 +52,7 @@ func parseLeadingRows(lines []string) (rows []Row) {
 	return rows
 }
 
+// parseNames splits a line at 、, and returns nil unless every part looks like a name.
 func parseNames(line string) []string {
 	names := strings.Split(line, "、")
 	for _, name := range names {

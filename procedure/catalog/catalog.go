@@ -47,6 +47,7 @@ type entry struct {
 	feature   string // the module that its cases need; empty: none
 }
 
+// entries lists every built-in procedure in the order of the catalogue. r may be nil if no intake is called.
 func entries(r Reads) []entry {
 	return []entry{
 		{admission.Procedure, admission.Intake(r), ""},
@@ -112,8 +113,7 @@ func All() []procedure.Procedure {
 	return all
 }
 
-// Intakes returns the validators of applications, by kind. Without reads they can only produce the texts of their own
-// cases.
+// Intakes returns the intake of each procedure, by kind. If r is nil, only the functions that word a case's texts may be called.
 func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
 	for _, e := range entries(r) {

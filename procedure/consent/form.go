@@ -42,7 +42,7 @@ type Form struct {
 	ExcludeParking bool           `json:"exclude_parking,omitempty"`
 	Silent         rules.Silent   `json:"silent,omitempty"`
 	Revisable      bool           `json:"revisable,omitempty"`
-	// Hidden: nobody reads before the close how anybody voted. Only a form that says false has it otherwise.
+	// Hidden keeps the voters' choices secret from all users until the close. nil means true.
 	Hidden    *bool  `json:"hidden,omitempty"`
 	Proxy     bool   `json:"proxy,omitempty"`
 	Extension int    `json:"extension,omitempty"`
@@ -65,7 +65,7 @@ type Form struct {
 	PetitionAllArea  string `json:"petition_all_area,omitempty"`
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form strictly, and fills in the defaults of BuyerKey and Silent.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.BuyerKey = cmp.Or(f.BuyerKey, rules.ExactSet)
@@ -73,7 +73,7 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Earlier is a vote that failed before.
+// Earlier is an earlier vote that did not pass.
 type Earlier struct {
 	Number string
 	Scheme string        // estate and matter, as Facts.Title
@@ -106,7 +106,7 @@ func (f Form) ConsentRule() (rules.ConsentRule, error) {
 type Context struct {
 	Today  calendar.Date
 	Failed []Earlier
-	Either bool // of a joint proposal one of the two shares is enough (PetitionEither)
+	Either bool // a joint proposal needs only its share of owners or of area, not both (PetitionEither)
 }
 
 // Check validates the form of a vote.
@@ -184,8 +184,8 @@ type Facts struct {
 	// WithholdAreas: of the area of each choice, only whether the thresholds are met is published. The organiser may
 	// also decide this later, so the poll has the setting in force.
 	WithholdAreas bool `json:"withhold_areas,omitempty"`
-	// Sealed: its ballots are published so that nobody can read one of them. Votes that were filed before this could be have none, and
-	// their notices do not say who reads the ballots.
+	// Sealed is true if the ballots are published as commitments that reveal no single choice. It is false for votes filed by
+	// earlier releases, whose notices do not say who reads the ballots.
 	Sealed    bool            `json:"sealed,omitempty"`
 	Proxies   int64           `json:"proxies"`
 	Extension int             `json:"extension"`
@@ -194,14 +194,15 @@ type Facts struct {
 	Organiser procedure.Role  `json:"organiser"`
 	Host      string          `json:"host,omitempty"` // the organiser as its notices are signed
 	Proposer  string          `json:"proposer"`
-	Petition  *rules.Petition `json:"petition,omitempty"`    // of a joint proposal
+	Petition  *rules.Petition `json:"petition,omitempty"`    // the owners and area behind a joint proposal
 	Meeting   bool            `json:"affects_all,omitempty"` // the meeting of residents decides after the poll
 	VoteOnly  bool            `json:"vote_only,omitempty"`
 	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 without Form.LateEntry.
 	EntryDays int `json:"entry_days,omitempty"`
 }
 
-// Facts returns the workflow's facts, with the chosen rule pinned.
+// Facts returns the workflow's facts, with the chosen rule pinned. by is the organiser, and proxies the most ballots that one
+// agent may cast if the form allows proxies.
 func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 	rule, err := f.ConsentRule()
 	if err != nil {

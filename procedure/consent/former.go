@@ -22,8 +22,8 @@ var formerNotices = []struct {
 	{"：决算公告", PaperAccounts, Facts.ResultDisplay},
 }
 
-// ReadFormerNotice is part of procedure.Intake: it fills in a notice's kind and minimum display period, from the figures pinned in
-// the filing.
+// ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from the title,
+// and the minimum display period from the figures pinned in the filing.
 func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
 	for _, p := range formerNotices {
 		if !strings.HasSuffix(n.Title, p.title) {

@@ -11,13 +11,13 @@ import (
 
 type intake struct{ polling.Reads }
 
-// Intake returns the validator of votes that are proposed.
+// Intake returns the functions that validate and file proposed votes.
 func Intake(r polling.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{Check: i.Check, File: i.File, ReadFormerNotice: i.ReadFormerNotice}
 }
 
-// Check is part of procedure.Intake.
+// Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and plans its timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -93,7 +93,7 @@ func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.
 	return out, nil
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a vote.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

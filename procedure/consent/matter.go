@@ -46,6 +46,7 @@ var residentBases = map[string]procedure.Basis{
 
 const opinions = "opinions" // 询异
 
+// chooseBasis returns the named entry of residentBases in a vote of residents, if there is one, and otherwise ofOwners.
 func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basis {
 	if b, ok := residentBases[name]; ok && f.IsResidentsVote() {
 		return b
@@ -58,7 +59,7 @@ func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
 	return *days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
 }
 
-// Display returns how long the matter must be known before the vote, and why: it differs by legal kind.
+// Display returns how long the vote's notice is displayed before voting opens, and the legal basis. Both depend on the legal kind.
 func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	switch f.LegalKind {
 	case Resident:
@@ -95,7 +96,8 @@ func (f Facts) SeatsToInform() []procedure.Seat {
 	return []procedure.Seat{committee, street}
 }
 
-// Schedule returns the length of the notice period and of the voting, from the figures pinned at the start.
+// Schedule returns the lengths of the notice period and of the voting, from the figures pinned at the start. A vote on an
+// official platform has no voting period here.
 func (f Facts) Schedule(figures map[string]int64) (procedure.Schedule, error) {
 	var s procedure.Schedule
 	span, _ := f.Display()

@@ -54,7 +54,7 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}))
 }
 
-// VoteNotice returns the notice of a vote (表决公告). reveals tells voters what the published result reveals.
+// VoteNotice returns the notice of a vote (表决公告). reveals is the text that warns voters of what the published result reveals.
 func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
@@ -139,7 +139,7 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
 }
 
-// ProvisionalResultNotice returns the notice of the count, while one may object to it (初步统计结果).
+// ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	return procedure.Posted{
 		What: PaperProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,

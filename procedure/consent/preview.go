@@ -9,13 +9,14 @@ import (
 	"gongzhi/procedure/consent/polling"
 )
 
-// Hooks returns what the polls feature asks about votes.
+// Hooks returns the functions with which the polls feature previews a vote's notices and periods.
 func Hooks(r polling.Reads) polling.Hooks {
 	i := intake{r}
 	return polling.Hooks{Paper: i.Paper, Schedule: i.Schedule}
 }
 
-// Paper is part of polling.Hooks.
+// PreviewNotice returns the notice that answering a stage now would publish, and the answer that publishes it. The notice is nil
+// if the stage publishes none, or its roll or tally is missing.
 func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {
@@ -73,7 +74,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 	return &posted, answer, nil
 }
 
-// Schedule is part of polling.Hooks.
+// Schedule returns the lengths of a filed vote's notice period and voting period.
 func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {

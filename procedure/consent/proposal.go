@@ -26,8 +26,8 @@ var proposers = map[string]string{
 	ByUnitOwners: "本单元、本楼栋的业主", ByPeople: "居民、居民小组", ByGrid: "网格", ByLocalUnit: "驻区单位",
 }
 
-// mayPropose is who may propose a vote of each legal kind (业主: 指导规则, with 居委会 where there is no 业委会; 居民: 议题征集; 加梯: whoever
-// has a direct interest).
+// allowedProposers lists who may propose a vote of each legal kind (业主: 指导规则, with 居委会 where there is no 业委会; 居民: 议题征集;
+// 加梯: those with a direct interest).
 var mayPropose = map[string][]string{
 	Owners278: {ByCommittee, ByPetition, ByResidents, ByStreet},
 	Resident:  {ByResidents, ByPeople, ByGrid, ByLocalUnit},

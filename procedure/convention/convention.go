@@ -30,7 +30,7 @@ const (
 	PaperAdopted  = "display"  // 居务公开
 )
 
-// Correct is the street's answer to what is unlawful.
+// Correct is the answer with which the street orders unlawful parts of a convention to be corrected.
 const Correct procedure.Answer = "correct" // 责令改正
 
 //go:embed form.json

@@ -24,7 +24,7 @@ type (
 	Body    = rules.Body
 )
 
-// Who may decide on it.
+// The bodies that may decide on a convention.
 const (
 	Residents       = rules.Residents
 	Households      = rules.Households
@@ -38,7 +38,7 @@ var attendanceRules = map[Body]string{
 	Representatives: "受居民会议授权，由居民代表会议的组成人员参加，三分之二以上到会，会议有效",
 }
 
-// Call returns the text of the notice that calls the body together.
+// MeetingNoticeText returns the text of the notice that convenes the meeting.
 func (f Facts) Call() string {
 	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + attendanceRules[f.Body] +
 		"；到会的过半数同意，公约通过。通知期满后开会，时间和地点另行张贴。"
@@ -89,6 +89,7 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	return out
 }
 
+// outcomeFinding returns the finding that says whether the meeting had a quorum and adopted the convention.
 func outcomeFinding(m Meeting) procedure.Finding {
 	switch {
 	case !m.Valid():

@@ -11,13 +11,14 @@ import (
 
 type intake struct{ procedure.Reads }
 
-// Intake returns the validator of revisions.
+// Intake returns the functions that validate, file and forecast revisions of a convention, and that preview their notices.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, Suppose: i.Suppose}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage. For a new filing it also claims the community, blocks a second open revision and plans
+// the timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -79,7 +80,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a revision.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

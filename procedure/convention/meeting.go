@@ -8,13 +8,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkHeld compares the day of the meeting with the day on which it was last called.
+// checkMeetingDay loads the case's last meeting notice, and checks the day of the meeting against it.
 func (i intake) checkHeld(ctx context.Context, number string, held calendar.Date) ([]procedure.Finding, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return checkNoticePeriod(held, s), err
 }
 
-// checkNoticePeriod refuses a meeting before its notice. One within the notice period is lawful in special circumstances (art. 26).
+// checkNoticePeriod blocks a meeting dated before its notice. It only warns of a meeting within the notice period, which is
+// lawful in special circumstances (art. 26).
 func checkNoticePeriod(held calendar.Date, s State) []procedure.Finding {
 	const law = "城市居民委员会组织法（2025年修订）第二十六条"
 	switch {

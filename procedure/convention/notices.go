@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper returns a notice of the revision, and the title of its display period.
+// DisplayNotice returns the title of a display period and its notice. what is the notice's code.
 func (f Facts) Paper(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {
@@ -33,7 +33,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// Announce is part of procedure.Intake.
+// Announce returns the notice that an answer to a stage would publish, if any.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

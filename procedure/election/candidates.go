@@ -57,7 +57,8 @@ func (k *checker) checkVetted(h *history) {
 	}
 }
 
-// checkUnchanged refuses a change to the vetted facts that the count depends on: office, sex and a close relative.
+// checkUnchanged blocks a change to the vetted facts that the count depends on: office, sex and a close relative. remedy is the
+// advice to add.
 func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.relativeOf(vetted); {
 	case p.Office != vetted.Office:
@@ -69,7 +70,7 @@ func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	}
 }
 
-// checkNoDuty refuses a new candidate who has been published as staff or as an agent.
+// checkNoDuty blocks a new candidate who has been published as election staff or as a proxy's agent. remedy is the advice to add.
 func (k *checker) checkNoDuty(p Person, remedy string) {
 	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
 		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)

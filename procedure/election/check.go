@@ -28,7 +28,7 @@ func (k *planner) addFinding(level procedure.Weight, code, key, format string, a
 // formatDay formats a day, with its year if that is not the current one.
 func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
-// check compares every day with the law, with its neighbours and with today.
+// checkDays sets each step's earliest day, and adds findings for days that break a legal limit, are out of order or have passed.
 func (k *planner) check() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
@@ -59,6 +59,7 @@ func (k *planner) check() {
 	}
 }
 
+// reportLate adds a finding for a step after its legal limit. It only warns where the law allows exceptions.
 func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
 		k.warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
@@ -85,6 +86,7 @@ func (k *planner) moveDayHint() string {
 	return "请在办件里办理「变更选举日」。"
 }
 
+// reportWrongOrder adds a finding for a step that does not precede its next step. It only warns if no rule requires the order.
 func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	next := k.step(r.next)
 	if r.provision != "" {

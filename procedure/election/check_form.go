@@ -66,6 +66,7 @@ func (k *checker) checkNames(field, what string, list []string, least, most int6
 	}
 }
 
+// checkCommittee checks the members and reserves of the election committee, and the meeting that chose them.
 func (k *checker) checkCommittee() {
 	k.checkNames("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
 	k.checkNames("reserves", "候补人员", k.form.Reserves, 0, 30)
@@ -77,6 +78,7 @@ func (k *checker) checkCommittee() {
 	k.checkMeeting(Committee)
 }
 
+// checkMethod checks the mode of election, the numbers of seats, and the meeting that adopted them.
 func (k *checker) checkMethod() {
 	if k.form.Mode.Label() == "" {
 		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", lawCommittee)
@@ -142,7 +144,7 @@ func (k *checker) checkCandidates() {
 	k.checkContests(exactly)
 }
 
-// margin says which numbers of candidates a stage lets through.
+// margin says which numbers of candidates for an office a stage accepts.
 type margin int
 
 const (
@@ -151,6 +153,7 @@ const (
 	anyFewer               // a further nomination follows
 )
 
+// checkDistinct blocks a person who is listed twice among the nominees.
 func (k *checker) checkDistinct() {
 	for i, p := range k.form.People {
 		at := slices.IndexFunc(k.form.People[:i], func(o Person) bool {
@@ -190,6 +193,7 @@ func (k *checker) checkContests(allowed margin) {
 	}
 }
 
+// checkPollingPlaces checks the polling hours and stations, and that no candidate is on the staff.
 func (k *checker) checkPollingPlaces() {
 	k.checkHours()
 	if len(k.form.Stations) == 0 {
@@ -248,6 +252,7 @@ func (k *checker) checkProxies() {
 	}
 }
 
+// checkNextBallotDay checks the day and hours of a further ballot against the limits that run from the election day.
 func (k *checker) checkNextBallotDay() {
 	within := int(k.figures["second_ballot"])
 	last := k.form.Day.AddDays(within)

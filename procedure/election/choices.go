@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// listChoices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
-// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restoreLeavers).
+// listChoices returns the lists of people from which the form widget "among" lets users pick: vetted (found eligible and not
+// withdrawn), standing (current candidates without a seat), elected, and reinstatable (see reinstate and restoreLeavers).
 func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {

@@ -23,7 +23,7 @@ func (c *tally) winners() (names []string) {
 	return names
 }
 
-// keepsWholeList reports whether the next ballot has all candidates: it is the first, or repeats one with too low a turnout.
+// nextBallotHasAllCandidates reports whether the next ballot is the first, or repeats one with too low a turnout.
 func (c *tally) keepsWholeList() bool {
 	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
 }
@@ -40,7 +40,7 @@ func (c *tally) nextContests(f Form) []rules.Contest {
 	return rules.Election{Contests: c.Open, Runners: c.Runners, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
 }
 
-// lastTally returns the latest count that has its names.
+// lastTally returns the tally of the latest count that was recorded with names, or nil.
 func lastTally(s electing.State) *tally {
 	for _, c := range slices.Backward(s.Counts) {
 		if c.Tally != nil {
@@ -50,7 +50,7 @@ func lastTally(s electing.State) *tally {
 	return nil
 }
 
-// SeatedMember returns the member who has a seat by a count. The seat that is reserved for a woman is one of the members'.
+// SeatedMember converts a winner of a count to a Member. The seat reserved for a woman becomes an ordinary member's seat.
 func SeatedMember(t *electing.Tally, s rules.Seated) Member {
 	m := Member{Name: s.Name, Office: s.Office, Sex: "male"}
 	if s.Office == rules.WomanMember {

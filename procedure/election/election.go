@@ -33,7 +33,7 @@ const (
 	atOnce  = "投票当日办理"
 )
 
-// Replace is the answer to a list of people of whom some do not fulfil the conditions.
+// Replace is the answer with which the street sends a list of people back to have some of them replaced.
 const Replace procedure.Answer = "replace"
 
 func submitOptions(label string) []procedure.Option {

@@ -35,8 +35,8 @@ func (f *Form) mentions() (all []mention) {
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
 
-// checkAgainstRoll compares the number of voters and the names in the form with the voters' roll. field is the list of people
-// that the stage enters, or empty.
+// checkAgainstRoll compares the form's number of voters and its names with the voters' roll. It copies the roll's size and roll
+// numbers into k.form, and records namesakes. field names the list of people that the stage enters, or is empty.
 func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
 	voters, err := rolls.VotersOn(ctx, k.number)
 	if err != nil {
@@ -98,8 +98,8 @@ func declaredLines(mentions []mention) (lines []electing.RollLine) {
 	return lines
 }
 
-// assignRollNumbers fills in the roll number of each mention. In the list field it refuses a wrong number and asks for the number
-// of a namesake; it returns the mentions of that list that match no line.
+// assignRollNumbers fills in the roll number of each mention. For mentions in the list named by field, it also blocks a wrong
+// number, asks for the number of a namesake, and returns those who are not on the roll.
 func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
@@ -139,6 +139,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
+// reportNotOnRoll warns of nominees and proxies who are not on the roll. Where all voters vote, it blocks such a proxy.
 func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	var names []string
 	for _, m := range strangers {

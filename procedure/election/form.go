@@ -22,9 +22,9 @@ type Form struct {
 	Repeats string `json:"repeats,omitempty"`
 
 	Organisers []string `json:"organisers,omitempty"` // 选举委员会, in the order of their votes
-	Reserves   []string `json:"reserves,omitempty"`   // who had the next most: they step in for members who are nominated
+	Reserves   []string `json:"reserves,omitempty"`   // runners-up, who replace members that are nominated
 
-	Meetings []Met `json:"meetings,omitempty"` // that chose the election committee and the method
+	Meetings []Met `json:"meetings,omitempty"` // the meetings that chose the election committee and the method
 
 	Mode    rules.ElectionMode `json:"mode,omitempty"`
 	Chairs  int64              `json:"chairs,omitempty"`
@@ -33,7 +33,7 @@ type Form struct {
 
 	Delegates int64 `json:"delegates,omitempty"` // 居民代表 that are chosen in the course of this election; 0: none
 
-	Voters int64 `json:"voters,omitempty"` // on the roll, as it was corrected last
+	Voters int64 `json:"voters,omitempty"` // the size of the roll after its last correction
 	// RollNote says why Voters differs from the published size of a roll that is kept on paper.
 	RollNote string   `json:"roll_note,omitempty"`
 	People   []Person `json:"people,omitempty"` // nominees, and then candidates
@@ -42,7 +42,7 @@ type Form struct {
 	Selection
 
 	Representatives []string `json:"representatives,omitempty"` // the 居民代表 that were chosen
-	Women           int64    `json:"women,omitempty"`           // among them
+	Women           int64    `json:"women,omitempty"`           // the number of women among the representatives
 
 	Hours    string    `json:"hours,omitempty"`
 	Stations []Station `json:"stations,omitempty"`
@@ -51,12 +51,12 @@ type Form struct {
 
 	Incidents
 
-	Next   calendar.Date `json:"next,omitzero"`    // of another ballot
-	Barred []string      `json:"barred,omitempty"` // whose election is void
+	Next   calendar.Date `json:"next,omitzero"`    // the day of a further ballot
+	Barred []string      `json:"barred,omitempty"` // winners whose election is void
 
 	Supervisors []string `json:"supervisors,omitempty"` // 居务监督委员会
 
-	// Partial marks a by-election (补选), and Sitting are the members who stay. Its own application says so: no form of an election can.
+	// Partial marks a by-election (补选), and Sitting are the members who stay. Only a by-election's own form sets them.
 	// Enrolled is true if the by-election has a voters' roll of its own.
 	Partial  bool     `json:"-"`
 	Enrolled bool     `json:"-"`
@@ -85,7 +85,7 @@ func (c Chooser) Name() string {
 // Person is a nominee or candidate for an office.
 type Person struct {
 	Name string `json:"name"`
-	No   string `json:"no,omitempty"` // on the voters' roll: it tells namesakes apart
+	No   string `json:"no,omitempty"` // the number on the voters' roll, which tells namesakes apart
 	// Typed is the name in the form, where Name has got the number added: see Form.Normalize.
 	Typed    string       `json:"-"`
 	Office   rules.Office `json:"office"`
@@ -124,14 +124,14 @@ type Station struct {
 	Name   string `json:"name"`
 	Place  string `json:"place"`
 	Mobile int64  `json:"mobile,omitempty"` // voters announced for a mobile box; 0: it is none
-	Why    string `json:"why,omitempty"`    // there is a mobile box
-	Added  bool   `json:"-"`                // after the announcement: see Incidents.AllStations
+	Why    string `json:"why,omitempty"`    // the reason for a mobile box
+	Added  bool   `json:"-"`                // added after the stations were announced: see Incidents.AllStations
 }
 
 // Staffer is a member of the election's staff.
 type Staffer struct {
 	Name string `json:"name"`
-	No   string `json:"no,omitempty"` // on the voters' roll
+	No   string `json:"no,omitempty"` // the number on the voters' roll
 	Duty Duty   `json:"duty"`
 }
 
@@ -144,7 +144,7 @@ type Proxy struct {
 	AgentNo string `json:"agent_no,omitempty"`
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form strictly, normalises its people (see Form.Normalize) and appends the added stations to Stations.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Normalize()
@@ -219,7 +219,7 @@ func (f Form) preselectionContests(figures map[string]int64) (crowded []rules.Co
 type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`
-	Name      string `json:"name"` // of the community
+	Name      string `json:"name"` // the community's name
 	Term      int64  `json:"term"`
 	Street    string `json:"street"` // by name: its guidance group announces the election day
 
@@ -235,7 +235,7 @@ type Facts struct {
 	Next    calendar.Date            `json:"next,omitzero"`
 	Replace int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
 	Short   bool                     `json:"short,omitempty"`   // an office has too few candidates
-	Proxies int                      `json:"proxies,omitempty"` // on the list in force
+	Proxies int                      `json:"proxies,omitempty"` // the number of proxies on the current list
 	// Incomplete: nobody is vetted yet, and too few are nominated for an office.
 	Incomplete bool `json:"incomplete,omitempty"`
 	// Lacking: the answer has left too few people, and a further nomination comes before its notices.
@@ -250,19 +250,19 @@ type Facts struct {
 	// Repeat is set at the filing of a repeated election.
 	Repeat *Repeat `json:"repeat,omitempty"`
 
-	// What notices there are.
+	// These fields decide which notices are published, and fill in their texts.
 	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the roll, as corrected
 	Republished     []string          `json:"republished,omitempty"`      // notices about the roll that the final list corrects
 	Shifted         bool              `json:"shifted,omitempty"`          // the nominations begin later than the scheme of a by-election said
 	OrganisersMoved bool              `json:"organisers_moved,omitempty"` // the election committee has moved the day, not the street
-	Numbers         map[string]string `json:"numbers,omitempty"`          // that the place gives them itself, by what they are
+	Numbers         map[string]string `json:"numbers,omitempty"`          // the district's own notice numbers, by notice code
 	Nominated       int               `json:"nominated,omitempty"`
 	Delegates       int64             `json:"delegates,omitempty"`
-	Chosen          int               `json:"chosen,omitempty"` // representatives
-	Women           int64             `json:"women,omitempty"`  // among them
+	Chosen          int               `json:"chosen,omitempty"` // the number of representatives chosen
+	Women           int64             `json:"women,omitempty"`  // the number of women among them
 	Staff           int               `json:"staff,omitempty"`  // without those who write for others
 	Writers         int               `json:"writers,omitempty"`
-	Mobile          int               `json:"mobile,omitempty"` // boxes
+	Mobile          int               `json:"mobile,omitempty"` // the number of mobile boxes
 	Partial         bool              `json:"partial,omitempty"`
 
 	// Decided is the decision about polling stations that the answer with these facts makes.

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Held is an election or a by-election with the facts that a ruling on it needs.
+// Held is an election or a by-election with the facts that a ruling on it needs. Asked is its current form.
 type Held struct {
 	procedure.Filed
 	Asked     Form
@@ -22,7 +22,7 @@ type Held struct {
 	history   *history
 }
 
-// ReadHeld loads the Held of a filed election or by-election.
+// ReadHeld loads the form, history and winners of a filed election or by-election.
 func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, error) {
 	h := Held{Filed: filed}
 	if err := json.Unmarshal(filed.Form, &h.Asked); err != nil {
@@ -54,7 +54,7 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 // Confirmed reports whether the result of the n-th ballot has been announced.
 func (h Held) Confirmed(n int) bool { return n <= h.history.LastCount().Ballot }
 
-// FindHeld is ReadHeld for a case number. It returns an error if there is no such case.
+// FindHeld loads the form, history and winners of an election by its case number. It returns an error if there is no such case.
 func FindHeld(ctx context.Context, r Records, number string) (Held, error) {
 	filed, err := r.Filed(ctx, number)
 	if err != nil {

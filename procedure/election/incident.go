@@ -22,16 +22,16 @@ const WaitStationPoll = "station_poll"
 
 // Incidents is the part of a form that changes the polling stations. Added accumulates; the other fields hold the latest decision.
 type Incidents struct {
-	Added []Station `json:"added,omitempty"` // after the stations were announced
+	Added []Station `json:"added,omitempty"` // stations added after the announcement
 
 	Boxes     []string         `json:"boxes,omitempty"`
 	EveryBox  bool             `json:"every_box,omitempty"`
 	Seal      string           `json:"seal,omitempty"`    // how the boxes of a suspended poll were sealed
-	Outcome   electing.Measure `json:"outcome,omitempty"` // of a suspension
+	Outcome   electing.Measure `json:"outcome,omitempty"` // the ruling on a suspended poll
 	PollDay   calendar.Date    `json:"poll_day,omitzero"`
 	PollHours string           `json:"poll_hours,omitempty"`
 	PollOpen  bool             `json:"poll_open,omitempty"`  // see electing.Decision.Open
-	BoxVoters int64            `json:"box_voters,omitempty"` // of a void box, where nothing is on record
+	BoxVoters int64            `json:"box_voters,omitempty"` // how many voted in a void box for which nothing is on record
 }
 
 // decisionFields are the fields of the latest decision.
@@ -90,6 +90,8 @@ var untilResult = []string{Count.Name, Witnessing.Name, PollRuling.Name, WaitSta
 
 const afterResult = "投票开始以后、监票人确认结果以前才能办理。结果已经公布而有异议的，请向街道书面申诉"
 
+// incidentStage returns the amendment stage for a measure at polling stations. figure selects who decides, asks are its form
+// fields, during are the stages and waits in which it is open, and closed is the message at other times.
 func incidentStage(m electing.Measure, title, does, figure, basis string, asks, during []string, closed string) procedure.Stage {
 	s := procedure.Stage{Name: string(m), Title: title, Segment: "投票", Does: does, Undated: "发生了才办理",
 		Basis: procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),
@@ -111,7 +113,7 @@ func IncidentStages() []procedure.Stage {
 	return []procedure.Stage{AddStation, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox}
 }
 
-// IsIncident reports whether a name is that of one of IncidentStages, or of the notice that it publishes.
+// IsIncident reports whether name is the name of one of IncidentStages, which is also the code of that stage's notice.
 func IsIncident(name string) bool { return findIncidentStage(name).Name != "" }
 
 func findIncidentStage(name string) procedure.Stage {

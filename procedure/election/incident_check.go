@@ -49,12 +49,12 @@ type incidentChecker struct {
 	published bool // its result was announced, and it is being counted again
 
 	decision electing.Decision
-	boxes    []electing.BallotBox // that it concerns
+	boxes    []electing.BallotBox // the boxes that the decision concerns
 	effect   electing.VoidEffect
 	former   []Station // added before this answer
 }
 
-// CheckIncident validates an answer to one of IncidentStages.
+// CheckIncident validates an answer to one of IncidentStages, and clears the form fields left over from an earlier decision.
 func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k, err := p.validateDecision(ctx, r, who, now)
 	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
@@ -69,6 +69,8 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 	return check, err
 }
 
+// validateDecision checks a decision about polling stations against the last ballot. It returns the checker, which holds the
+// findings and the decision, and is never nil.
 func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incidentChecker, err error) {
 	k = &incidentChecker{Polling: p, stage: findIncidentStage(who.Stage), now: now}
 	k.decision.Measure = electing.Measure(who.Stage)
@@ -123,7 +125,8 @@ func (k *incidentChecker) stationsInState(states ...electing.BoxState) (names []
 	return names
 }
 
-// selectBoxes finds the boxes that the form names, and reports whether all are in a state that allows the measure.
+// selectBoxes stores the boxes that the form names in k.boxes and k.decision. It blocks a box that is unknown or in the wrong
+// state for the measure, and reports whether there are no findings.
 func (k *incidentChecker) selectBoxes() bool {
 	fit, need := k.stationsInState(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
 	switch {
@@ -180,6 +183,7 @@ func (k *incidentChecker) checkResumption() {
 	k.checkPollTime()
 }
 
+// checkRepoll checks when a poll is repeated and who may vote in it, and stores both in k.decision.
 func (k *incidentChecker) checkRepoll() {
 	k.checkPollTime()
 	k.decision.Open = k.PollOpen
@@ -197,7 +201,8 @@ func (k *incidentChecker) checkRepoll() {
 	}
 }
 
-// checkPollTime checks the day and hours of a repeated or resumed poll. Where the ruling itself comes too late, the period runs from it.
+// checkPollTime checks the day and hours of a repeated or resumed poll, and stores them in k.decision. The period for it runs
+// from the polling day, or from today once it has ended.
 func (k *incidentChecker) checkPollTime() {
 	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
 	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
@@ -230,6 +235,7 @@ func (k *incidentChecker) checkPollTime() {
 	}
 }
 
+// checkRevocation blocks revoking the decision to repeat a poll once the repeated poll has begun.
 func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
 		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()
@@ -239,6 +245,8 @@ func (k *incidentChecker) checkRevocation() {
 	}
 }
 
+// checkVoiding checks that the selected boxes may be voided. It stores their numbers of voters in k.decision, and the possible
+// effect on the result in k.effect.
 func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number string) (err error) {
 	if len(k.boxes)+len(k.stationsInState(electing.BoxVoid)) == len(k.poll.Boxes) {
 		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)

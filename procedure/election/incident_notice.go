@@ -30,7 +30,8 @@ func (f Facts) Heading() Heading {
 	return Heading{Title: f.Title, Community: f.Name, Street: f.issuer("street")}
 }
 
-// Decide returns the decision that an answer makes, or nil if its stage is none of IncidentStages or the form names no station yet.
+// Decide returns the decision that an answer makes, with its notice. It returns nil if the stage is not one of IncidentStages, or
+// the form names no station yet.
 func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.Filer, now time.Time, h Heading) (*Decided, error) {
 	if !IsIncident(who.Stage) {
 		return nil, nil

@@ -15,7 +15,7 @@ import (
 
 type intake struct{ Shared }
 
-// Intake returns the validator of elections.
+// Intake returns the functions that validate, file and plan elections, and that write their notices.
 func Intake(r electing.Reads) procedure.Intake {
 	i := newIntake(r)
 	all := i.Intake()
@@ -23,7 +23,8 @@ func Intake(r electing.Reads) procedure.Intake {
 	return all
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form of a running election at its stage, or a new filing. For a new filing it also claims the community's
+// committee and plans the days.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -111,7 +112,7 @@ func stageOf(step string) string {
 	return ""
 }
 
-// RemainingFindings returns the findings of a plan about the steps that remain at a stage.
+// RemainingFindings returns the plan's findings about the steps from a stage onward, each moved to the form field "day".
 func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
 	step := cmp.Or(stepOf[stage], stage)
 	from := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == step })
@@ -130,7 +131,8 @@ func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int6
 	return out
 }
 
-// checkCommunity refuses a community that belongs to another street or already has a running election.
+// checkCommunity blocks a community that belongs to another street or already has a running election. It claims the community's
+// committee.
 func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
 	if f.Community == "" {
 		return nil, nil
@@ -173,7 +175,7 @@ func ClaimCommittee(ctx context.Context, community string) error {
 	return procedure.ClaimUnit(ctx, Kind, community)
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of an election. For a running case, the facts are those that hold after the answer.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -86,7 +86,8 @@ func (k *checker) recordLeaversInRenomination(h *history) {
 	}
 }
 
-// setLeavers stores who has withdrawn and who has died.
+// setLeavers sets the stored form's lists of the withdrawn (withdrew) and the dead (k.form.Died), and removes both from
+// k.form.People.
 func (k *checker) setLeavers(withdrew []string) {
 	deriveList(k, "withdrawn", withdrew)
 	deriveList(k, "deceased", k.form.Died)
@@ -103,8 +104,8 @@ func (k *checker) reserves(h *history, o rules.Office) []Person {
 	return next
 }
 
-// promoteReserves adds the next by the votes of the pre-selection to each office for which too few stand (四川 art. 23). Among equal votes the
-// election committee has to choose.
+// promoteReserves adds reserves, in the order of their pre-selection votes, to each office with too few candidates (四川 art. 23).
+// It stops at a tie, where the election committee has to choose.
 func (k *checker) promoteReserves(h *history) {
 	if len(k.form.Withdrawn) == 0 {
 		return
@@ -122,6 +123,8 @@ func (k *checker) promoteReserves(h *history) {
 	}
 }
 
+// checkBallotUnused blocks a change of the ballot paper once a station has been used or polling has closed, and in a tie-break.
+// Otherwise it warns the user to ask every station first.
 func (k *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
 	poll, err := r.LastPoll(ctx, k.number)
 	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)

@@ -27,8 +27,8 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	return locked, nil
 }
 
-// votesDecideList reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where a person
-// could step in who was in no pre-selection, or has as many votes as another.
+// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it.
+// They do not if a reserve took part in no pre-selection, or is tied with another.
 func (h *history) votesDecideList(stage string) bool {
 	switch {
 	case len(h.recorded.entered) == 0:

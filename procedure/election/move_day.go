@@ -83,7 +83,8 @@ func (k *checker) checkMovedDay(h *history) error {
 	return nil
 }
 
-// tryDay lists the legal minimum periods that an election day would cut short.
+// listShortenedPeriods plans the election for another day. It returns the resulting progress, and a sentence for each legal
+// minimum period that the day would cut short.
 func (k *checker) tryDay(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
 	if p, err = h.progress.afterStage(k.stage, k.today, day); err != nil {
 		return p, nil, err
@@ -131,8 +132,8 @@ func (f Facts) Due(stage string) calendar.Date {
 	return f.Days[stage]
 }
 
-// checkNewElectionLimit holds the day of a repeated election to the local limit, if there is one: that of a new election day after too few have
-// voted, and that of a vote which replaces a void one. A later day is only warned of once no day within the limit is possible.
+// checkNewElectionLimit blocks a new election day or tie-break day beyond the local limit after the last count, if there is a
+// limit. It only warns when no lawful day is left within the limit.
 func (k *checker) checkNewElectionLimit(h *history) {
 	days := k.figures["new_election"]
 	field, day := "day", k.form.Day

@@ -40,6 +40,7 @@ func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.E
 	return procedure.Content{Body: f.noticeBody(n, s)}, err
 }
 
+// noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if the notice has none.
 func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	if IsIncident(n.What) {
 		return f.Polling().NoticeBody(n, s.State)
@@ -266,8 +267,8 @@ func Result(s electing.State) blocks.Body {
 	return blocks.Join(body, blocks.Text(lines...))
 }
 
-// seatRows says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher
-// office can vacate a seat that was not on the last one.
+// seatRows returns a notice's rows for all seated members and all open seats. Members may be seated by an earlier ballot, and a
+// ruling or an election to a higher office can vacate a seat that was not on the last ballot.
 func (c *tally) seatRows() blocks.Body {
 	var seated, open []string
 	for _, s := range c.Result.Seated {

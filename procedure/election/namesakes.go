@@ -41,7 +41,7 @@ func (f Form) namesakeNote() string {
 	return "本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
 }
 
-// staffName adds the number on the roll to the name of a staff member who could be taken for a candidate or for another voter.
+// staffName returns a staff member's name, with the roll number if the name could be taken for a candidate or another voter.
 func (f Form) staffName(name, no string) string {
 	if numbered := electing.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.hasNomineeNamed(name) {
 		return numbered

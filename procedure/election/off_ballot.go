@@ -11,8 +11,8 @@ import (
 // retiredOrDead returns the people whose votes cannot win them a seat.
 func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 
-// restoreOffList takes a reserve or a write-in off the lists of those who have left. A reserve replaces a candidate who has stepped in with fewer
-// votes.
+// restoreReserveOrWriteIn cancels the recorded withdrawal or death of a reserve or a write-in, in the form and in h. A restored
+// reserve replaces a candidate who was promoted with fewer votes.
 func (k *checker) restoreOffList(h *history, name string) {
 	names := []string{name}
 	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
@@ -38,7 +38,8 @@ func (k *checker) restoreOffList(h *history, name string) {
 	k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
 }
 
-// correctDeaths lets a repeated election nominate those whose death the void one has recorded by mistake.
+// correctDeaths lets a repeated election nominate people whose death the void election recorded by mistake. It removes those
+// whom the form reinstates from k.form.Deceased and k.form.Reinstated.
 func (k *checker) correctDeaths(h *history) {
 	k.derive("reinstated", nil)
 	others := except(k.form.Reinstated, h.diedBefore)

@@ -1,7 +1,6 @@
 package election
 
-// OrderFigure is the figure of the rule pack that says what becomes of the nomination while the Party organisation, which by custom elects
-// first, has not done so.
+// OrderFigure is the key of the figure that says whether the nomination waits for the Party's election, which by custom comes first.
 const OrderFigure = "party_first"
 
 // The values of OrderFigure. A nomination that waits does so until its last day at most: the days of the law go before a custom.

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper returns a notice as it would be published now. result is a ballot's result in numbers.
+// Notice returns the notice with the code what, as it would be published now. result is a ballot's result in numbers.
 func (f Facts) Paper(what, result string) procedure.Posted {
 	set := f.noticeTemplates()
 	p := set[slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == what })]
@@ -40,6 +40,7 @@ func (f Facts) objectionDeadline(what string) string {
 	return ""
 }
 
+// fillPlaceholders returns a notice with only Text and Missing set: the template text filled in from the facts and result.
 func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	day := func(key string) string { return f.Days[key].Long() }
 	corrected := ""

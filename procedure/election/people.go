@@ -20,7 +20,7 @@ var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Can
 // communityRecuses marks the stages in which the street judges the election, or the outgoing committee.
 var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
-// listParties returns those who are recused: see Form.Parties.
+// listParties decodes a form and returns the parties to the case, who are recused: the nominees and the electing community.
 func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := i.parse(raw)
 	return f.Parties(), err
@@ -93,7 +93,8 @@ func (f Form) relativeOf(p Person) string {
 // rowField returns the field name for a finding about one row of a list. The console shows the finding at that row.
 func rowField(list string, i int) string { return list + "." + strconv.Itoa(i) }
 
-// personField is rowField for a nominee. Once Normalize has removed people, indexes no longer match the submitted form.
+// personField returns the field name for a finding about nominee i. It names the whole list if Normalize may have removed
+// people, because the indexes then differ from those of the submitted form.
 func (f Form) personField(i int) string {
 	if len(f.Withdrawn) > 0 {
 		return "people"
@@ -101,7 +102,7 @@ func (f Form) personField(i int) string {
 	return rowField("people", i)
 }
 
-// voterKey is equal for two mentions of one voter.
+// voterKey returns a key that identifies a voter: the roll number if there is one, and otherwise the normalised name.
 func voterKey(name, no string) string {
 	if no != "" {
 		return "#" + electing.RollNumber(no)

@@ -9,7 +9,7 @@ import (
 // PackID is the rule pack whose figures the plan is made from.
 const PackID = "local.xw.election"
 
-// Draft is the input of Make.
+// Draft is the input of MakePlan.
 type Draft struct {
 	// Day is the election day (选举日): all others are counted from it.
 	Day calendar.Date `json:"day"`
@@ -36,9 +36,9 @@ type (
 	Plan = procedure.DayPlan
 )
 
-// Make computes an election's schedule backward from its day. The figures are those of a rule pack of elections; a running case passes its
-// own with Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the
-// figures.
+// MakePlan computes an election's schedule backward from its day, with the figures of an election rule pack; a running case passes
+// its own with Pack.WithValues. It returns an error for an invalid day, a chosen day for a step whose day is computed, and a
+// missing figure.
 func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")

@@ -9,19 +9,19 @@ import (
 	"gongzhi/rules"
 )
 
-// planner finds the days of one plan. It keeps the first error.
+// planner computes the days of one plan. It stores the first error in err.
 type planner struct {
 	cal      *calendar.Calendar
 	draft    Draft
 	pack     rules.Pack
 	rows     []stepRule
 	steps    []Step
-	at       map[string]int // the place of a step by its key
+	at       map[string]int // the index in rows and steps, by step key
 	findings []procedure.Finding
 	err      error
 }
 
-// figure reads a number of days with its source.
+// figure returns a number of days from the rule pack, with its source. It sets k.err if the figure is missing or not in days.
 func (k *planner) figure(key string) (int, procedure.Basis) {
 	f, err := k.pack.Figure(key)
 	if err == nil && f.Unit != rules.UnitDay {
@@ -138,7 +138,7 @@ func (k *planner) planForward(i int) {
 	k.assignDay(i, s.Latest)
 }
 
-// assignDay sets the day of step i, unless the draft has chosen another.
+// assignDay fills in step i, with the day that the draft has chosen for it or else with day.
 func (k *planner) assignDay(i int, day calendar.Date) {
 	r, s := k.rows[i], &k.steps[i]
 	s.Key, s.Title, s.Day = r.key, r.title, day

@@ -15,8 +15,8 @@ type PreVotes struct {
 	Name   string       `json:"name"`
 	Office rules.Office `json:"office,omitempty"`
 	Votes  *int64       `json:"votes,omitempty"` // nil: not entered
-	Again  int64        `json:"again,omitempty"`
-	Last   int64        `json:"last,omitempty"`
+	Again  int64        `json:"again,omitempty"` // votes in the first tie-break
+	Last   int64        `json:"last,omitempty"`  // votes in the second tie-break
 }
 
 func (v PreVotes) votes() int64 { return *cmp.Or(v.Votes, new(int64)) }
@@ -70,7 +70,8 @@ func (f Form) sortByPreselection(names []string) []string {
 	return names
 }
 
-// applyPreselection checks a pre-selection's count and keeps the nominees who advance. A form may list them without votes.
+// applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance. A form may
+// instead list the remaining nominees without votes. It sets k.unsettled if the votes are refused.
 func (k *checker) applyPreselection(h *history) {
 	f := k.form
 	f.People, f.Ranking = h.standing, nil
@@ -116,8 +117,8 @@ func (k *checker) applyPreselection(h *history) {
 	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.candidateList().String(), "\n", "；"))
 }
 
-// acceptWithoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it. The votes of an
-// earlier pre-selection no longer rank those who stand for a crowded office.
+// acceptWithoutVotes checks a form that lists the remaining people and no votes, as clients of earlier releases send it. It clears
+// the stored votes, and the earlier ranking of each crowded office.
 func (k *checker) acceptWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if k.form.Preselected(c.Office) {
@@ -135,7 +136,7 @@ func (k *checker) acceptWithoutVotes(crowded []rules.Contest) {
 	k.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
-// collectPreVotes returns the votes that the form gives for each of the wanted rows.
+// collectPreVotes returns the wanted rows with the form's votes filled in. It blocks missing, unknown and repeated names.
 func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
 	for _, v := range k.form.PreVotes {
@@ -181,6 +182,7 @@ func (k *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	}
 }
 
+// checkPreMarks blocks pre-selection votes for one office that the returned ballot papers cannot hold.
 func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	marks, returned := int64(0), k.form.PreReturned
 	for _, v := range rows {

@@ -67,6 +67,8 @@ func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	return nil
 }
 
+// recordRollPublication records that the roll for the election day day was published on the date on. The first publication also
+// fixes the nomination period, anew if the announced one began earlier.
 func (p *progress) publishRoll(on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	p.draft.RollFor = day
@@ -83,7 +85,8 @@ func (p *progress) publishRoll(on, day calendar.Date) error {
 	return p.fixWindows(on, day, nominations)
 }
 
-// fixWindows fixes windows as the plan has them on the day of their notice.
+// fixWindows pins the first and last days of the windows in p.draft.Chosen, as they are planned on the date on for the election
+// day day.
 func (p *progress) fixWindows(on, day calendar.Date, windows ...window) error {
 	if day.IsZero() {
 		return nil
@@ -99,7 +102,8 @@ func (p *progress) fixWindows(on, day calendar.Date, windows ...window) error {
 	return err
 }
 
-// PlanFrom plans an election that is under way, or a by-election: see Intake.PlanDays.
+// PlanFrom returns the schedule of a running election or by-election from its events, with the findings that can still be acted
+// on. If other is not zero, it plans as if the election day moved there today.
 func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	state, err := Fold(events)
 	if err != nil {
@@ -152,8 +156,8 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// isRepeatedStepDone reports whether a step that another election day makes people take again is done; nil for every other step. heard is true if the
-// objections to the roll that was published last are answered.
+// isRepeatedStepDone reports whether a step that must be repeated when the election day moves is done. It returns nil for any
+// other step. heard is true if the objections to the latest roll are answered.
 func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]
 	switch {

@@ -79,7 +79,8 @@ func (r *Repeat) keepsStep(step string) bool {
 	return at(step) >= 0 && at(step) < at(first)
 }
 
-// resume starts the progress of a repeated election that is filed on a day.
+// initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the nomination
+// period if the nomination is repeated. on is the filing day of the repeated election.
 func (p *progress) resume(r Repeat, on calendar.Date) error {
 	for _, step := range p.draft.stepRules(false) {
 		if day, taken := r.Taken[step.key]; taken {
@@ -99,7 +100,8 @@ func (h *history) isInherited(step string) bool {
 	return h.repeat.keepsStep(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
 
-// inherit adds what a repeated election knows from the void one: who has died or lost a seat, the roll and the vetted nominees.
+// inherit adds to a repeated election's history the void election's deaths, lost seats, roll and vetted nominees. It does nothing
+// for other elections.
 func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
@@ -136,6 +138,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	return nil
 }
 
+// countVoters returns the size of the imported roll, or the form's number of voters if no roll was imported.
 func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	imported, err := r.VotersOn(ctx, h.Number)
 	return cmp.Or(imported, h.Asked.Voters), err
@@ -159,8 +162,8 @@ func (f *Form) inheritVettingFailures(void Held) {
 	f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit
 }
 
-// TakeOver fills the form with the roll, the candidates and the polling arrangements of the void election. Its seats must be set.
-// The votes of a pre-selection stand unless people are nominated again.
+// CopyFromVoidElection copies the void election's mode, number of voters, failed vettings, eligible candidates and polling
+// arrangements into f, and its pre-selection votes unless people are nominated again. f's seats must be set.
 func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
@@ -182,7 +185,8 @@ func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error)
 	return nil
 }
 
-// Inherit completes the application of a repeated election.
+// Inherit returns the form of a repeated election with the values that stay valid copied from the void election. It returns any
+// other form unchanged.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Repeats == "" {

@@ -19,7 +19,7 @@ func (f Form) newRepeatHistory(g Repeating, cal *calendar.Calendar, pack rules.P
 	return h, err
 }
 
-// CheckRepeatFiling is CheckRepeat, but first checks that the filer is the community's street.
+// CheckRepeatFiling checks that the filer is the community's street, and then validates a repeated election with CheckRepeat.
 func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	Records
 	procedure.Units
@@ -33,7 +33,8 @@ func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	return check, err
 }
 
-// CheckRepeat validates the filing of a repeated election: its ruling, and a day that keeps every legal period.
+// CheckRepeat validates the filing of a repeated election: its ruling, that no other election is open, and that its day leaves
+// every legal period. It claims the community's committee.
 func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
@@ -68,7 +69,8 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 	return k.Findings, err
 }
 
-// checkRepeatedOnce refuses a second repetition, and one beside another election of the same kind.
+// checkRepeatedOnce claims the community's committee, and blocks the filing if the ruling already has a repeated election or
+// another election of the same kind is open.
 func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
 	kind := Kind
 	if g.Partial() {
@@ -91,7 +93,8 @@ func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating)
 	return err
 }
 
-// checkRepeatDay refuses a day that is too soon, and one after the period while a lawful day is left within it.
+// checkRepeatDay blocks a day that is too soon for the legal periods, or after the limit for repeating the election. It only warns
+// of a late day when no lawful day is left within the limit. try returns the periods that a day would cut short.
 func (k *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
 	p, tooSoon, err := try(k.form.Day)
 	if err != nil {

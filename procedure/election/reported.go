@@ -39,6 +39,7 @@ func (k *checker) checkMeeting(about procedure.Stage) {
 	}
 }
 
+// listMeetings decodes a form and returns its recorded meetings, each with the title of its stage.
 func listMeetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
 	all := make([]electing.Met, len(f.Meetings))

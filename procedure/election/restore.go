@@ -16,6 +16,7 @@ func canRestoreAt(stage string) bool {
 	return stage == StandDown.Name || stage == EarlyLeave.Name || stage == Renomination.Name
 }
 
+// leaverNames returns the candidates, reserves and write-ins who have withdrawn or died since the last count.
 func (h *history) leaverNames() (names []string) {
 	for _, l := range h.leavers {
 		names = append(names, l.Name)
@@ -63,7 +64,8 @@ func (k *checker) restoreLeavers(h *history) {
 	}
 }
 
-// findReplacement returns the lowest ranked candidate who joined a leaver's office later, if enough remain without that one.
+// findReplacement returns the lowest ranked candidate who joined a leaver's office after the leaver left. It returns false if
+// there is none, or too few candidates would remain without that candidate.
 func (k *checker) findReplacement(h *history, l leaver) (Person, bool) {
 	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.isAmong(k.form.Withdrawn) })
 	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOfPerson(l.before, p) >= 0 })

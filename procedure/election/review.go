@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Review validates the form of a running election or by-election at a stage, by the stage's rules.
+// CheckStage validates the form of a running election or by-election at a stage, and returns the derived and proposed fields too.
 func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
@@ -26,13 +26,14 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
 }
 
-// loadVoters takes the number of voters from the imported roll, if there is one.
+// loadVoters sets k.form.Voters to the size of the imported roll, if there is one.
 func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	voters, err := r.VotersOn(ctx, k.number)
 	k.form.Voters = cmp.Or(voters, k.form.Voters)
 	return err
 }
 
+// checkRemainingSteps replans the election as if the stage were answered today, and adds the findings about the steps that remain.
 func (k *checker) checkRemainingSteps(h *history) error {
 	stage := k.stage
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
@@ -58,7 +59,7 @@ func (k *checker) checkRemainingSteps(h *history) error {
 	return nil
 }
 
-// warnIfNominationsOpen warns that a list which is submitted early does not end the nominations.
+// warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and sets k.nominating.
 func (k *checker) warnIfNominationsOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
 		k.nominating = true
@@ -66,7 +67,8 @@ func (k *checker) warnIfNominationsOpen(h *history) {
 	}
 }
 
-// Replan updates the facts of a running case from its events, as they will be once the stage is answered now.
+// Replan returns facts with the days and flags that hold once the stage is answered now, computed from the case's events. For the
+// filing of a repeated election it adds what is inherited.
 func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
 	if who.Case == "" && f.Repeats != "" {
 		return f.planRepeat(ctx, r, who, calendar.DateOf(now), facts)

@@ -34,7 +34,7 @@ func (f Form) resizeReason(s State) string {
 	return strings.TrimSpace(f.RollNote)
 }
 
-// reportStruckNominees reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote,
+// reportStruckNominees adds a finding for each nominee who was struck off the roll, and returns the other mentions. Where all voters vote,
 // such a person is no longer a voter and cannot be on a published list of candidates.
 func (k *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {

@@ -57,7 +57,8 @@ func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (elect
 	return all.About(number), err
 }
 
-// describeDisputes tells the street of the rulings on a result that it is about to file, and of void boxes that may have decided it.
+// describeDisputes returns, for the street's Review stage, a text that lists the rulings on the result and the void boxes that may
+// have decided it. It returns "" for other stages.
 func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Review.Name {
 		return "", nil
@@ -85,7 +86,8 @@ func (s State) describeDecisiveBoxes() (said []string) {
 	return said
 }
 
-// guardReview allows a recount only when a complaint has ordered one, and then holds back the filing until it is done.
+// listRefusedReviewAnswers returns the answers that the Review stage refuses now: a recount unless a complaint has ordered one,
+// and the filing while an ordered recount is outstanding.
 func (i Shared) guardReview(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
@@ -127,7 +129,8 @@ func annulmentNumber(rulings electing.Rulings) string {
 	return ""
 }
 
-// checkAnnulledSeats keeps an election from filling a seat that a ruling has given to a repeated election.
+// checkAnnulledSeats blocks withdrawing or barring a winner whom a ruling has unseated, because a repeated election fills that
+// seat. It also blocks a late reinstatement after such a ruling.
 func (k *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history) error {
 	field, names := "withdrawn", except(k.form.Withdrawn, h.withdrawn)
 	if k.stage == Bar.Name {
@@ -145,8 +148,8 @@ func (k *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history)
 	return err
 }
 
-// checkWithinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届
-// (四川 art. 6). Where the local law is not known to say so, the day passes with a warning.
+// checkWithinTerm blocks moving the election day later, past the end of the sitting committee's term: only the district government
+// postpones a 换届 (四川 art. 6). It only warns where the local law is not known to say so.
 func (k *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
 	if k.form.Partial || k.form.Repeats != "" {
 		return nil

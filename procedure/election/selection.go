@@ -38,7 +38,7 @@ func ComputedFields() []string {
 	return []string{"grounds", "unfit", "cleared", "ranking", "pre_voters", "retired", "namesakes"}
 }
 
-// derive sets a field of the stored form; nil removes it.
+// derive sets the value that a field will have in the stored form; nil removes the field.
 func (k *checker) derive(field string, value any) {
 	if k.derived == nil {
 		k.derived = map[string]any{}
@@ -79,7 +79,7 @@ func (k *checker) filterPeople(keep func(Person) bool) {
 	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOfPerson(out, p) >= 0 }))
 }
 
-// fillPeople fills in the list of people where votes decide it and the answer has not brought it.
+// fillPeople copies the recorded list of people into a form that omits it, at a stage where votes determine the list.
 func (k *checker) fillPeople(h *history) {
 	if len(k.form.entered) == 0 && h.votesDecideList(k.stage) {
 		k.setPeople(h.recorded.entered)

@@ -34,7 +34,7 @@ type noticeTemplate struct {
 	After  string           `json:"after"`
 	Answer procedure.Answer `json:"answer"`
 	Day    string           `json:"day"` // step of the plan on which it is due; empty: nothing plans it
-	If     string           `json:"if"`  // see conditions; empty: every election has it
+	If     string           `json:"if"`  // a key of noticeConditions; empty: every election has it
 	// Added is true for a notice that the first elections did not have. Set it on every new notice: a case that runs on would otherwise
 	// count its events differently from its record.
 	Added bool   `json:"added"`
@@ -139,7 +139,7 @@ func (f Facts) noticeNumber(p noticeTemplate) string {
 	return p.No
 }
 
-// Hung identifies a notice that an answer publishes.
+// Hung identifies a notice that an answer publishes. What is the notice's code.
 type Hung struct {
 	What  string
 	Added bool // elections that began before there was this notice have none
@@ -172,7 +172,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 	return all
 }
 
-// announce returns the notices that an answer publishes, without their names.
+// previewNotices returns the notices that an answer publishes, without the parts that name people.
 func announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -20,7 +20,7 @@ func NewPartial(r electing.Reads, parse func([]byte) (Form, error)) Shared {
 
 func newIntake(r electing.Reads) intake { return intake{Shared{r, Parse, false}} }
 
-// Hooks returns the hooks of elections.
+// Hooks returns the functions with which the elections feature reads the form, state and rules of an election.
 func Hooks(r electing.Reads) electing.Hooks {
 	hooks := newIntake(r).Hooks()
 	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermRules
@@ -43,7 +43,7 @@ func (i Shared) Hooks() electing.Hooks {
 	}
 }
 
-// planDays plans a running case. A by-election has no day to plan from before its scheme.
+// planDays returns the schedule of a running case. It is empty for a by-election that has no day yet.
 func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := i.parse(in.Form)
 	if err != nil || f.Day.IsZero() && in.Other.IsZero() {
@@ -66,6 +66,7 @@ func (i Shared) readHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
+// listUnvetted decodes a form and returns the elected write-ins who have not passed a vetting.
 func (i Shared) listUnvetted(raw []byte, elected []string) ([]string, error) {
 	f, err := i.parse(raw)
 	return f.unvettedWinners(elected), err

@@ -110,7 +110,8 @@ func (f Form) isOnNextBallot(last *tally, p Person) bool {
 	return last.keepsWholeList() || slices.ContainsFunc(last.nextContests(f), func(c rules.Contest) bool { return p.isAmong(c.Candidates) })
 }
 
-// checkShortage requires a reserve, or else a further nomination, where too few candidates stand (四川 art. 23).
+// checkShortage blocks a list with too few candidates for an office while a reserve could be promoted. Otherwise it warns that a
+// further nomination follows (四川 art. 23).
 func (k *checker) checkShortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it

@@ -23,7 +23,7 @@ type State struct {
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll      Form
 	heard     bool // the objections to that roll are answered
-	corrected bool // and with a correction and its reason
+	corrected bool // the objections were answered with a correction and its reason
 	// finalAfterObjections is true if the final list was answered later than the objections.
 	finalAfterObjections bool
 
@@ -37,7 +37,7 @@ type State struct {
 	met          bool                  // the candidates' meeting is recorded
 
 	// Who has left: see state_leavers.go.
-	withdrawn []string // and those who have died
+	withdrawn []string // everybody who has withdrawn or died
 	leavers   []leaver
 	// reinstatable are those who have left since the latest ballot was opened.
 	reinstatable []string
@@ -48,7 +48,7 @@ type State struct {
 
 	// The ballots.
 	last     *tally // the latest count; nil: nobody has voted
-	voting   bool   // from a count until another election day is set
+	voting   bool   // true from a count until another election day is set
 	called   bool   // another ballot was announced since the latest one was opened
 	counting bool   // a ballot is open, or open again
 	// decided is true if a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
@@ -151,6 +151,7 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.recorded = form
 }
 
+// applyEntry records that a ballot is open when the case enters the Count stage.
 func (s *State) applyEntry(stage string) {
 	if stage != Count.Name {
 		return
@@ -161,6 +162,7 @@ func (s *State) applyEntry(stage string) {
 	}
 }
 
+// applyExit updates the state for a stage that ended on a day, and appends the stage to s.steps if it counts for the plan.
 func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 	if left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return
@@ -212,7 +214,7 @@ func (s State) allNominated() []electing.Person {
 	return all
 }
 
-// notePreselection keeps the offices for which the list in force has too many nominees, if there are any.
+// notePreselection stores in s.preselection the offices for which the current list has too many nominees, if there are any.
 func (s *State) notePreselection(at time.Time) {
 	crowded := s.recorded.preselectionContests(s.Pinned.Figures)
 	if len(crowded) == 0 {

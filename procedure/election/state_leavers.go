@@ -15,7 +15,7 @@ type leaver struct {
 	before []Person
 }
 
-// applyLeavers follows who leaves and who returns with the form of an answer. s.recorded is still the form before it.
+// applyLeavers updates the lists of people who have left, from the form of an answer. s.recorded must still be the previous form.
 func (s *State) applyLeavers(stage string, form Form) {
 	offList, struck := s.offList, s.struck
 	s.followOffBallot(stage, form)
@@ -25,7 +25,8 @@ func (s *State) applyLeavers(stage string, form Form) {
 	s.changes.applyForm(stage, form, except(offList, s.offList), except(struck, s.struck))
 }
 
-// followOffBallot follows who leaves with an answer without being on the ballot, and whose record the answer takes back.
+// updateOffBallotLeavers updates s.struck and s.offList: it adds the people who leave without being on the ballot, and removes
+// those whose withdrawal or death the answer cancels.
 func (s *State) followOffBallot(stage string, form Form) {
 	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
 	if stage != Final.Name && !canRestoreAt(stage) {
@@ -39,7 +40,7 @@ func (s *State) followOffBallot(stage string, form Form) {
 	s.offList = union(s.offList, Form{People: s.standing}.notStanding(except(form.Withdrawn, s.withdrawn))...)
 }
 
-// followLateLeavers follows who can be reinstated, and puts back those whom an answer has reinstated.
+// updateLateLeavers updates s.reinstatable, and moves the people whom a LateLeave reinstates from s.withdrawn to s.standing.
 func (s *State) followLateLeavers(stage string, form Form) {
 	switch stage {
 	case EarlyLeave.Name: // the ballot is opened again without them
@@ -56,7 +57,7 @@ func (s *State) followLateLeavers(stage string, form Form) {
 	}
 }
 
-// followEarlyLeavers follows who leaves the list with an answer, and who is on it again.
+// updateEarlyLeavers adds the candidates who leave with an answer to s.leavers, and moves those whom it restores to s.standing.
 func (s *State) followEarlyLeavers(stage string, form Form) {
 	var still []leaver
 	for _, l := range s.leavers {
@@ -77,7 +78,7 @@ func (s *State) followEarlyLeavers(stage string, form Form) {
 
 // candidateChanges is what notices say about the latest changes of the candidates.
 type candidateChanges struct {
-	// Of the last answer.
+	// These fields describe the last answer.
 	leftBefore       []string // who had left before it
 	leftWith         []string // who has left according to its form
 	reinstated       []string // whose LateLeave it has taken back
@@ -95,7 +96,7 @@ type candidateChanges struct {
 	calledOffOn     calendar.Date // when the last EarlyLeave or LateLeave came after such an announcement; zero: it did not
 }
 
-// begin resets the changes that a new answer supersedes, and records whether it cancels an announced ballot.
+// beginAnswer resets the changes that a new answer supersedes, and records whether it cancels an announced ballot.
 func (c *candidateChanges) begin(a procedure.TaskAnswer) {
 	c.leftBefore, c.leftWith = union(c.leftBefore, c.leftWith...), nil
 	c.reinstated, c.reinstatedStruck = nil, nil
@@ -117,7 +118,8 @@ func (c *candidateChanges) begin(a procedure.TaskAnswer) {
 	}
 }
 
-// applyForm adds what the form of that answer changes. offList and struck are those whom it has taken off the State's lists of these names.
+// applyForm records who leaves and who returns with an answer's form. offList and struck are the people whom the answer has
+// removed from State.offList and State.struck.
 func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []string) {
 	c.leftBefore, c.leftWith = form.notStanding(c.leftBefore), form.Withdrawn
 	c.restoredOffList = union(c.restoredOffList, form.notStanding(offList)...)

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// suppose returns the answers that a forecast assumes for an election or a by-election: the nominees are entered once.
+// suppose returns what a forecast assumes at a stage of an election or a by-election. The nominees are entered once, and the answers
+// to stages that set a day or follow a mishap are unknown.
 func suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
 		unknown := []string{SchemeStage, NewDay.Name, Arrange.Name, Renomination.Name, PollRuling.Name}

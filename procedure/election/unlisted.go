@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// findUnlistedWinners returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
-// candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
+// findUnlistedWinners returns the winners who were struck off the roll, and the elected write-ins who are missing from a roll of all
+// voters. It leaves out a candidate who was never on the roll, whom the street has vetted. It returns nil if no roll was imported.
 func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []byte, elected []string) (unlisted []string, err error) {
 	f, err := i.parse(raw)
 	if err != nil {

@@ -45,7 +45,7 @@ const (
 // Ground records why a person failed a vetting, or passed after an earlier failure.
 type Ground struct {
 	Decision
-	Source string        `json:"source,omitempty"` // of the ground, as it applied that day
+	Source string        `json:"source,omitempty"` // the ground's legal source on that day
 	Day    calendar.Date `json:"day"`
 }
 
@@ -80,7 +80,8 @@ func (k *checker) applicableGrounds() (sources map[string]string, sentence strin
 	return sources, strings.Join(said, "；")
 }
 
-// failedBefore returns the last failure of a person who has not passed since. A name without a number may be that of any namesake.
+// findVettingFailure returns a person's latest recorded vetting ground, and whether it is a failure. A name without a roll number
+// matches any namesake.
 func (f Form) failedBefore(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
@@ -173,7 +174,7 @@ func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) 
 	return failed
 }
 
-// vetNominees decides on those who have not been vetted for their office. Who fails leaves the list.
+// vetNominees records the decisions on nominees who are not yet vetted for their office, and removes those who fail from the list.
 func (k *checker) vetNominees(h *history) {
 	failed := k.recordVetting(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
 		at := indexOfPerson(h.vetted, p)
@@ -205,7 +206,7 @@ func (f Form) unvettedWinners(elected []string) []string {
 	return f.notStanding(except(elected, f.Cleared))
 }
 
-// vetWriteIns decides on write-ins who are elected. The election of one who fails is void.
+// vetWriteIns records the decisions on elected write-ins: it adds those who pass to "cleared", and those who fail to "barred".
 func (k *checker) vetWriteIns(h *history) {
 	var pending []Person
 	names := k.form.unvettedWinners(h.last.winners())

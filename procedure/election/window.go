@@ -17,6 +17,7 @@ var (
 	nominations  = window{from: "nomination_from", to: "nomination_to", after: rollStep, then: []string{"vetting", "nominees"}}
 )
 
+// isWindowBound reports whether key is the step for the first or last day of the registration or nomination period.
 func isWindow(key string) bool {
 	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Winners is part of procedure.Intake. It lists the winners with their offices: 甲（主任）、乙（委员）.
+// Winners lists the winners of an election with their offices: 甲（主任）、乙（委员）.
 func (i intake) Winners(ctx context.Context, number string) (string, error) {
 	held, err := FindHeld(ctx, i, number)
 	var names []string

@@ -19,7 +19,7 @@ type tally struct {
 	why     string   // why the meeting failed
 	fault   *rules.Fault
 	extra   string // the field with a vote that was not due
-	field   string // the form field that asks or fault refers to
+	field   string // the form field that pending or fault refers to
 }
 
 // electedMembers returns the members of the new committee, by the votes and the street's ruling.
@@ -93,12 +93,13 @@ func (c *counter) openSeats() int64 {
 	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
 }
 
+// refuse records an error about a form field in the tally, and returns false.
 func (c *counter) refuse(field, text string) bool {
 	c.fault, c.field = &rules.Fault{Code: "party.votes", Text: text}, field
 	return false
 }
 
-// countVote counts one vote for the open seats, and reports whether the count can go on.
+// countVote adds the result of one vote for the open seats to the tally, and reports whether the count can go on.
 func (c *counter) countVote(field string, votes []Vote) bool {
 	e, sheet := c.election, c.countSheet(votes)
 	e.Seats = c.openSeats()
@@ -140,7 +141,8 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 	return true
 }
 
-// countWithTieBreaks counts a sheet with the tie-breaks that it needs and the form has. Each uses one row for each tied candidate.
+// countWithTieBreaks counts a sheet with the tie-breaks that it needs, consuming one row of c.unused for each tied candidate.
+// It returns false after recording an error in the tally.
 func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
 	var revotes []rules.CountSheet
 	for {

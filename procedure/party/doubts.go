@@ -5,6 +5,7 @@ import (
 	"strings"
 )
 
+// findDoubts returns a Chinese sentence for each implausible count, such as fewer ballot papers issued than members present.
 func (m Meeting) findDoubts() (found []string) {
 	if m.Issued < m.Present {
 		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))

@@ -13,9 +13,9 @@ import (
 
 // Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.
 type Form struct {
-	Community   string        `json:"community,omitempty"` // empty: that of whoever filed it
+	Community   string        `json:"community,omitempty"` // empty for the filer's own community
 	Term        int64         `json:"term"`                // 第几届
-	Day         calendar.Date `json:"day"`                 // on which the meeting is planned
+	Day         calendar.Date `json:"day"`                 // the planned day of the members' meeting
 	Seats       int64         `json:"seats"`
 	Departments []string      `json:"departments,omitempty"` // unit codes
 	People      []string      `json:"people,omitempty"`
@@ -33,9 +33,9 @@ type Meeting struct {
 	Issued   int64         `json:"issued,omitempty"`
 	Returned int64         `json:"returned,omitempty"`
 	Votes    []Vote        `json:"votes,omitempty"`
-	Again    []Vote        `json:"again,omitempty"` // among people with equal votes
-	More     []Vote        `json:"more,omitempty"`  // for the seats that were left open
-	Fewer    int64         `json:"fewer,omitempty"` // who agreed to leave them open
+	Again    []Vote        `json:"again,omitempty"` // the votes of tie-breaks
+	More     []Vote        `json:"more,omitempty"`  // the votes of a second ballot for open seats
+	Fewer    int64         `json:"fewer,omitempty"` // how many members agreed to leave seats open
 	// Explanation says why implausible counts are right.
 	Explanation string `json:"explanation,omitempty"`
 }
@@ -62,8 +62,8 @@ type Facts struct {
 	Seats       int64    `json:"seats"`
 	Departments []string `json:"departments,omitempty"`
 	Valid       bool     `json:"valid,omitempty"`   // the meeting has elected
-	Elected     int64    `json:"elected,omitempty"` // for certain
-	Confirm     int64    `json:"confirm,omitempty"` // by one reading of the regulation only
+	Elected     int64    `json:"elected,omitempty"` // how many are elected under both readings of the majority
+	Confirm     int64    `json:"confirm,omitempty"` // how many more are elected if a majority of those present suffices
 	Tied        bool     `json:"tied,omitempty"`    // more people have equal votes by that reading than seats are left for them
 	Due         int64    `json:"due,omitempty"`     // members who should have come to the meeting
 	Present     int64    `json:"present,omitempty"`
@@ -163,6 +163,7 @@ func (k *checker) checkCandidates() {
 	}
 }
 
+// loadRule returns the election rule from the figures. It adds a blocking finding if they are invalid.
 func (k *checker) loadRule() rules.PartyRule {
 	r, err := rules.NewPartyRule(k.figures)
 	if err != nil {

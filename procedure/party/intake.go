@@ -17,7 +17,7 @@ import (
 
 type intake struct{ procedure.Reads }
 
-// Intake returns the validator of elections of a Party organisation.
+// Intake returns the functions that validate and file elections of a Party organisation, and that write their notices.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -25,7 +25,8 @@ func Intake(r procedure.Reads) procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage, and proposes the rows of a count sheet. For a new filing it also runs checkMayStart and
+// plans the timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -80,7 +81,7 @@ func blankVotes(names []string) (votes []Vote) {
 	return votes
 }
 
-// Parties is part of procedure.Intake: whoever stands or was named on a ballot, and the community that elects.
+// Parties returns the parties to the case: the candidates, the write-ins and the community that elects.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	names := slices.Clone(f.People)
@@ -98,7 +99,8 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 
 func (f Form) electingCommunity(filer string) string { return cmp.Or(f.Community, filer) }
 
-// checkMayStart returns the findings that block a new election: only a community's own street may open it, and only one runs at a time.
+// checkMayStart returns the findings that block a new election: only the community or its street may open it, and only one runs at
+// a time. It claims the community.
 func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
 	home := f.electingCommunity(who.Actor.Unit)
 	if home != who.Actor.Unit {
@@ -167,7 +169,7 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a Party election.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -200,7 +202,7 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	}, nil
 }
 
-// WriteNotice is part of procedure.Intake: who is to be elected, and who was.
+// WriteNotice returns the part of a notice that the workflow does not know: the new day, the candidates, or who was elected.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {

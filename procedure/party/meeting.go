@@ -23,6 +23,7 @@ func (k *checker) requireAllVotes() bool {
 	return true
 }
 
+// checkMeeting counts the votes of the members' meeting, and adds findings for errors, open seats, ties and the result.
 func (k *checker) checkMeeting() {
 	k.checkMeetingDate()
 	if k.form.Due < 1 {
@@ -115,7 +116,8 @@ func (k *checker) checkRunoff() {
 	}
 }
 
-// checkRunoffMeeting reports whether the later meeting could elect: it needs the same quorum as the first.
+// checkRunoffMeeting checks the date, attendance and ballot papers of the later meeting, and reports whether it blocked nothing.
+// That meeting needs the same quorum as the first.
 func (k *checker) checkRunoffMeeting() bool {
 	f := k.form
 	sheet := f.countSheet(nil)

@@ -2,7 +2,7 @@ package party
 
 import "gongzhi/procedure"
 
-// PaperMoved is the notice of another day for the members' meeting.
+// NoticeMoved is the code of the notice of another day for the members' meeting.
 const PaperMoved = "moved"
 
 // MoveDay is the amendment that moves the planned day of the members' meeting, for example when the 换届 is postponed.

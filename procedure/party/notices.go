@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper returns a notice of the election, without names, which WriteNotice adds when it is recorded.
+// Notice returns the notice with the code what. WriteNotice adds the names when it is recorded.
 func (f Facts) Paper(what string) procedure.Posted {
 	p := procedure.Posted{What: what, Title: f.Title + "：选举结果", Signed: f.Host, Text: "经党员大会选举、街道党工委批准，新一届党组织已经产生。"}
 	if what == PaperCandidates {
@@ -18,7 +18,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return p
 }
 
-// Announce is part of procedure.Intake.
+// Announce returns the notice that an answer publishes, if any: of a new day, of the candidates or of the result.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err == nil && stage == MoveDay.Name && answer == procedure.Submit {

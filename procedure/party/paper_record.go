@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Hooks returns the hooks of elections of a Party organisation.
+// Hooks returns the function with which the elections feature reads the data for a Party election's documents.
 func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: buildRecord} }
 
 // buildRecord returns the data for the election's documents.

@@ -11,7 +11,7 @@ type State struct {
 	electing.State
 	DisplayEnd  calendar.Date    // the last day on which the candidates were on display (公示)
 	LastMeeting calendar.Date    // the day of the last meeting that was registered
-	Ruling      procedure.Answer // of the street on that meeting: Agree counts a majority of those present
+	Ruling      procedure.Answer // the street's ruling on that meeting: Agree lets a majority of those present elect
 }
 
 // Fold computes the state from the events of a case.

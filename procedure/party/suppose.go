@@ -2,7 +2,7 @@ package party
 
 import "gongzhi/procedure"
 
-// Suppose is part of procedure.Intake.
+// Suppose returns what a forecast assumes at a stage: that one department vets, and that the first members' meeting elects.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	switch s.Stage {
 	case Reply.Name:

@@ -76,6 +76,7 @@ func (k *checker) checkAgency(own func(*checker)) {
 	}
 }
 
+// checkAgencyMandate checks the agency's terms and its agent's account, unless an agent wrote the form.
 func (k *checker) checkAgencyMandate() {
 	if !k.ByAgent {
 		k.checkAgencyTerms()
@@ -114,6 +115,7 @@ func (k *checker) checkAgencyTerms() {
 	}
 }
 
+// checkAgentAccount checks that the form's agent is exactly one holder of the street's agent post. It only warns if none is named.
 func (k *checker) checkAgentAccount() {
 	var names []string
 	for _, p := range k.Agents {

@@ -31,8 +31,8 @@ func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerByLabel(ranked[place-1].Bidder), true
 }
 
-// NameSubject is part of procedure.Intake. It names the supplier and price for the award and the signing, and warns of deposits
-// that were returned before.
+// NameSubject returns the subject of a task: the supplier and price for the award and the signing, or, for the refund of deposits,
+// a warning of deposits that were returned before. It returns "" for other stages.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	deposits := stage == Losers.Name || stage == Winner.Name
 	if stage != Award.Name && stage != Signature.Name && !deposits {

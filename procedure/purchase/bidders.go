@@ -39,7 +39,7 @@ func onlineFirms(offers []purchasing.OpenedOffer) (all []identity.Firm) {
 	return all
 }
 
-// firmOf is the bidder that made an offer, under the name recorded at the opening.
+// firmOf returns the firm that made an offer, under the name recorded at the opening.
 func (f Form) firmOf(o Offer) identity.Firm {
 	ref := identity.Firm{Name: o.Name, Code: o.Code}
 	if at := ref.Find(f.bidderFirms()); len(at) == 1 {
@@ -72,6 +72,7 @@ func (f Form) bidderLabel(b Bidder) string {
 
 func nameWithCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
 
+// offerByLabel returns the offer with an offerLabel, or an Offer with only that name if there is none.
 func (f Form) offerByLabel(label string) Offer {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == label }); i >= 0 {
 		return f.Offers[i]
@@ -84,7 +85,8 @@ func (f Form) TookPart(supplier identity.Firm) bool {
 	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firms(), supplier.Same) })
 }
 
-// loadOffers loads the online offers and final prices. It uses the stored form, so user input cannot move the opening.
+// loadOffers sets c.Offered and c.Finals to the online offers and final prices. It uses the stored form, so that user input cannot
+// move the opening.
 func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) {
 	tender := c.Stored.tender(c.Tenders)
 	if c.Offered, err = i.OpenedOffers(ctx, c.Case, tender); err != nil {
@@ -97,6 +99,7 @@ func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) 
 	return err
 }
 
+// openingProposals proposes the online offers as the list of bidders, if that list is still empty.
 func (k *checker) openingProposals() map[string]any {
 	if len(k.form.Bidders) > 0 || len(k.Offered) == 0 {
 		return nil
@@ -189,7 +192,8 @@ func (k *checker) findOnlineOffer(field string, firm identity.Firm) (index int, 
 	return k.requireSingleMatch(field, firm, all, firm.Find(all))
 }
 
-// requireSingleMatch returns the only index in matches. It blocks several matches, and a match under another name.
+// requireSingleMatch returns the only index in matches, which are indexes into among. It blocks several matches, and a match
+// under another name; found is false for none or several.
 func (k *checker) requireSingleMatch(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
 	switch {
 	case len(matches) == 0:

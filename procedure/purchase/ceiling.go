@@ -35,7 +35,7 @@ func (k *checker) checkCeiling() {
 	}
 }
 
-// warnOfPriceOverLimit only warns: at the opening such a price is no ground to refuse the offer or disqualify the bidder.
+// warnOfPriceOverLimit warns of a qualified bidder's price above the limit. At the opening that is no ground to refuse the offer.
 func (k *checker) warnOfPriceOverLimit(b Bidder) {
 	over := k.form.overLimitReason(k.withOnlineOffer(b).Price)
 	switch {

@@ -54,8 +54,8 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	return day
 }
 
-// RefusedAnswers is part of procedure.Intake. It refuses a signing on an unlawful result or with a timely 质疑 unanswered, and
-// the renewal of a failed contract. The workflow holds the signing too, but only for challenges that have signalled it.
+// RefusedAnswers refuses a signing on an unlawful result or with a timely 质疑 unanswered, and the renewal of a failed contract.
+// The workflow holds the signing too, but only for challenges that have signalled it.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
@@ -93,7 +93,7 @@ func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	return nil
 }
 
-// refuseIfChallenged returns a refusal if a timely 质疑 is an unregistered letter or an open case.
+// refuseIfChallenged returns a refusal if a timely 质疑 is unanswered, whether it awaits registration or is an open case.
 func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, PackID)
 	if err != nil {

@@ -37,9 +37,9 @@ type Context struct {
 	Accepted []Checked
 	// TerminatedOn is the day on which the contract was terminated, according to the ledger; zero if it was not.
 	TerminatedOn calendar.Date
-	// Offered is what suppliers have handed in online, once it is opened.
+	// Offered holds the offers that suppliers submitted online, once they are opened.
 	Offered []purchasing.OpenedOffer
-	// Of a lot: the budget of the whole purchase, and the committee that has evaluated another lot.
+	// WholeBudget and SiblingJudges are set for a lot: the whole purchase's budget, and the committee that evaluated another lot.
 	WholeBudget   int64
 	SiblingJudges []rules.Assessor
 	// PreviousUntil is the last day of the contract that a renewal follows.
@@ -110,7 +110,7 @@ var stageChecks = map[string]stageCheck{
 		check: (*checker).checkTermination},
 }
 
-// Check validates a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
 	k := checker{Context: c, form: f}
 	var err error
@@ -182,6 +182,7 @@ var prohibitedNatures = map[string]string{
 	"finance": "融资", "hiring": "招聘人员、劳务派遣、公益性岗位",
 }
 
+// checkNature blocks a purchase of anything that may not be bought as a service.
 func (k *checker) checkNature() {
 	switch what, forbidden := prohibitedNatures[k.form.Nature]; {
 	case forbidden:

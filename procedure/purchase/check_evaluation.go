@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// deriveEvaluation completes the report, and records how each final price was submitted.
+// deriveEvaluation completes the report in k.form, and returns the fields to store, including how each final price was submitted.
 func (k *checker) deriveEvaluation() (derived map[string]any) {
 	k.form, derived = completeReport(k.form, k.Context)
 	return withText(derived, "final_record", k.describeFinalPrices())
@@ -103,7 +103,7 @@ func (k *checker) checkCommittee() {
 	}
 }
 
-// requirePrices blocks valid offers without a price, and reports whether there are none.
+// requirePrices blocks valid offers without a price, and reports whether it blocked nothing.
 func (k *checker) requirePrices() bool {
 	var missing []string
 	for _, o := range k.form.Offers {
@@ -173,6 +173,7 @@ func (k *checker) warnOfOmittedBidder(b Bidder) {
 	}
 }
 
+// checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void offer has a reason.
 func (k *checker) checkOffer(o Offer, b Bidder) {
 	f, name, submitted := k.form, k.form.offerLabel(o), b.Price
 	if at, found := k.findOnlineOffer("offers", f.firmOf(o)); found {
@@ -207,7 +208,7 @@ func (k *checker) checkOffer(o Offer, b Bidder) {
 	}
 }
 
-// checkLowOffers blocks an abnormally low offer without an explanation, and reports whether there is none.
+// checkLowOffers blocks an abnormally low offer that has no explanation, and reports whether it blocked nothing.
 func (k *checker) checkLowOffers() bool {
 	low, err := k.form.lowOffers(k.rule)
 	k.blockOnRuleError("offers", err)

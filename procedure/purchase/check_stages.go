@@ -16,6 +16,7 @@ func (k *checker) needProposals() map[string]any {
 	return withText(k.LastUsed.Contact.addToProposals(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
 }
 
+// checkPlanFields checks the fields that the need and a restart can both change: ceiling, need, term, method and reserved share.
 func (k *checker) checkPlanFields() {
 	k.checkCeiling()
 	k.RequireText("need", "需求", k.form.Need, 5000)
@@ -64,11 +65,12 @@ func (k *checker) invitationProposals() map[string]any {
 	return withText(k.LastUsed.Contact.addToProposals(proposed, "contact"), "place", k.LastUsed.Place)
 }
 
+// deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community names.
 func (k *checker) deriveInvitation() map[string]any {
 	return withText(k.deriveTerms(k.rule.ConsortiumLeast), "served", k.Served)
 }
 
-// deriveTerms brings the closing hour of a notice into the stored format, and adds the deduction for consortia that it publishes.
+// deriveTerms normalises the closing hour in k.form, and returns it with the deduction for consortia that the notice publishes.
 // usualRate is that deduction where none was ever entered.
 func (k *checker) deriveTerms(usualRate int64) map[string]any {
 	if hour, ok := parseHour(k.form.OpenAt); ok {
@@ -118,6 +120,7 @@ func (k *checker) deriveChange() map[string]any {
 	return withText(k.deriveTerms(0), "need", need)
 }
 
+// checkChange checks a correction of the invitation: its text, the closing time and the scoring rules.
 func (k *checker) checkChange() {
 	k.checkCeiling()
 	k.RequireText("change", "澄清、修改的内容", k.form.Change, 2000)
@@ -157,6 +160,7 @@ func errorMessage(err error) string {
 	return err.Error()
 }
 
+// checkUniqueNames blocks blank and repeated names in a list of n rows. name returns the name of a row.
 func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 	seen := map[string]bool{}
 	for i := range n {
@@ -187,7 +191,7 @@ func (k *checker) checkRestart() {
 	k.checkCommonTerms()
 }
 
-// loadBook loads the contract's ledger state, with the verdicts on the part that is being accepted.
+// loadBook sets c.Book to the contract's ledger state, with c.TerminatedOn and the verdicts on the part that is being accepted.
 func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
 		return err
@@ -196,6 +200,7 @@ func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	return nil
 }
 
+// acceptanceProposals proposes the ledger's verdicts as the acceptance items, if the form has none.
 func (k *checker) acceptanceProposals() map[string]any {
 	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
 		return nil
@@ -225,6 +230,7 @@ func (k *checker) checkAcceptance() {
 	}
 }
 
+// terminationDayFromLedger returns the field "terminated_on" with the ledger's day, or nil if the contract was not terminated.
 func (k *checker) terminationDayFromLedger() map[string]any {
 	if k.TerminatedOn.IsZero() {
 		return nil

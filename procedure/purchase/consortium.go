@@ -85,8 +85,8 @@ func smallShare(members []purchasing.ConsortiumMember) (share int64) {
 	return share
 }
 
-// sizeClass reports whether an offer earns the deduction for small firms (a consortium only if all members are small) or that for
-// mixed consortia. A consortium earns neither without its members' declarations.
+// sizeClass reports whether an offer earns the price deduction for small firms (a consortium only if all members are small) or the
+// deduction for mixed consortia. A consortium earns neither without its members' declarations.
 func (f Form) sizeClass(o Offer) (small, mixed bool) {
 	members := f.MembersOf(o)
 	if len(members) == 0 {
@@ -168,8 +168,8 @@ func (k *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	})
 }
 
-// completeBidders fills in what the opening need not state: the members of a sealed consortium, the lead of one on paper, and why a bidder
-// is excluded. It returns the rows if any has changed, and otherwise nil.
+// completeBidders fills in, in k.form, what the user need not enter: the members of a consortium that bid online, the lead of one
+// that bid on paper, and why a bidder is excluded. It returns the rows if any has changed, and otherwise nil.
 func (k *checker) completeBidders() []Bidder {
 	typed := k.form.Bidders
 	k.form.Bidders = slices.Clone(typed)
@@ -249,6 +249,7 @@ func (k *checker) exclusionReason(row int) string {
 	return f.reserveExclusion(b)
 }
 
+// checkQualification blocks qualifying a bidder whom the law excludes. In a purchase for small firms it warns of a missing credit code.
 func (k *checker) checkQualification(row int) {
 	b := k.withOnlineOffer(k.form.Bidders[row])
 	switch why := k.exclusionReason(row); {

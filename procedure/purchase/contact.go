@@ -40,10 +40,10 @@ func (f Form) currentAwardee(stale bool) Awardee {
 
 // Booked holds the details of the last acceptance from the contract ledger, without its verdicts.
 type Booked struct {
-	Number    string        `json:"number,omitempty"` // of the contract
+	Number    string        `json:"number,omitempty"` // the contract number
 	Day       calendar.Date `json:"day,omitzero"`
 	Group     []string      `json:"group,omitempty"`
-	Opinion   string        `json:"opinion,omitempty"` // of the service's users
+	Opinion   string        `json:"opinion,omitempty"` // the opinion of the service's users
 	Asked     int64         `json:"asked,omitempty"`
 	Satisfied int64         `json:"satisfied,omitempty"`
 }

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// SignedContract is part of purchasing.Hooks. It returns the purchase's contract, or nil if none is signed.
+// SignedContract returns the purchase's contract, or nil if none is signed.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -39,6 +39,7 @@ func (f Form) serviceTerm() rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
 }
 
+// otherBiddersByCode returns the names of all bidders but the winner, by credit code. It omits those without a valid code.
 func (f Form) otherBiddersByCode(winner identity.Firm, sealed []purchasing.OpenedOffer) map[string]string {
 	names := map[string]string{}
 	for _, firm := range append(f.bidderFirms(), onlineFirms(sealed)...) {

@@ -28,8 +28,8 @@ func NewCorrectionStage(segment string, asks []string, after string, during ...s
 		Amends: &procedure.Amendment{During: during, Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
 }
 
-// SettleCorrections returns the ledger's unrecorded corrections at the correction stage, and blocks any other stage while there
-// are some. It returns nil if that stage may proceed.
+// SettleCorrections returns, for the correction stage, the text of the ledger corrections that the case has not recorded, or blocks
+// that stage if there are none. It blocks any other stage while there are some, and otherwise returns nil.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
 	for _, c := range purchasing.UnrecordedCorrections(book, h) {
@@ -46,7 +46,7 @@ func SettleCorrections(h procedure.History, stage string, book *purchasing.Contr
 	return nil
 }
 
-// TakenOver is part of purchasing.Hooks. It reports which ledger entries of a milestone the case has already recorded.
+// TakenOver reports which ledger entries of a milestone the case has already recorded.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -60,7 +60,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// correctionProposals shows the items as the amendment will record them.
+// correctionProposals proposes the acceptance items as the amendment will record them.
 func (k *checker) correctionProposals() map[string]any {
 	if checked := k.deriveCorrection()["checked"]; checked != nil {
 		return map[string]any{"checked": checked}

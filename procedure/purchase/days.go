@@ -17,7 +17,7 @@ func laterOf(a, b calendar.Date) calendar.Date {
 	return a
 }
 
-// PlanDays is part of procedure.Intake: a purchase is planned from the day of its notice.
+// PlanDays returns the schedule of a purchase, counted from the day of its notice.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {

@@ -21,10 +21,10 @@ type discloser struct {
 	announced  bool   // the present round has a notice
 	award      string // the id of the award in force
 	contracted bool
-	invited    Form // at the last invitation or correction
+	invited    Form // the form at the last invitation or correction
 }
 
-// Disclose is part of purchasing.Hooks. It returns the open data of the purchase's notices.
+// Disclose returns the open data of the purchase's notices, from its filed form and its events.
 func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Disclosure, error) {
 	var d discloser
 	f, err := Parse(filed)
@@ -49,6 +49,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 	return d.Disclosure, nil
 }
 
+// processID returns the open-data id of the procurement round that follows a number of failed rounds.
 func (d *discloser) processID(failures int) string {
 	switch {
 	case failures > 0:
@@ -59,6 +60,7 @@ func (d *discloser) processID(failures int) string {
 	return d.number
 }
 
+// addPosting converts a posted notice, or the end of the case, to open data and appends it. It skips those without open data.
 func (d *discloser) addPosting(p purchasing.Posting) error {
 	f, err := Parse(p.Form)
 	if err != nil {
@@ -125,6 +127,7 @@ func (d *discloser) withdrawAward() (ids []string) {
 	return ids
 }
 
+// addAward adds the winner of a result to n as the award in force, and marks any earlier award as withdrawn.
 func (d *discloser) addAward(n *purchasing.Notice, f Form, result Announcement) {
 	n.Withdrawn = d.withdrawAward()
 	won, found := f.winningOffer(d.state.rule, result)
@@ -150,7 +153,8 @@ func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
 	}
 }
 
-// addEvaluationTerms adds the scoring rules, and to a correction its changes. Contacts are omitted: they name people.
+// addEvaluationTerms adds the scoring rules to n, and to a correction its changes since d.invited, which it then updates. Contacts
+// are omitted: they name people.
 func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 	n.Criteria = f.publishedScoringText(d.state)
 	if isScored(f.Channel) {

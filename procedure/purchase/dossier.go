@@ -24,7 +24,7 @@ type actWithForm struct {
 	form Form
 }
 
-// Dossier is part of purchasing.Hooks. It collects the facts that the purchase's documents print.
+// Dossier collects the facts that the purchase's documents print. For an open case it adds drafts, with the user's unsent input.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -125,6 +125,7 @@ func voidMark(v Voiding) string {
 	return v.String()
 }
 
+// addDrafts adds a draft of each document that is due next, from the current form and the user's unsent input.
 func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent) error {
 	s := b.State
 	result := s.Result()
@@ -169,6 +170,7 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 	return nil
 }
 
+// addSolicitation adds a version of the solicitation documents. Unless it is a draft, it marks the round's previous version as replaced.
 func (b *dossierBuilder) addSolicitation(o actWithForm) {
 	f := o.form
 	s := purchasing.Solicitation{Act: o.Act, Project: b.withScoring(f).projectFacts(b.number), DefaultScoring: f.isCompetitive() && !f.hasOwnScoring()}

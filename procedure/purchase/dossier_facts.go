@@ -59,7 +59,8 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 	return b
 }
 
-// evaluationFacts returns the evaluation for the dossier. If blank, nothing is entered and no qualified bidder is invalid.
+// evaluationFacts returns the evaluation for the dossier. blank is true for a draft without offers, in which no qualified bidder
+// is marked invalid.
 func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}

@@ -17,7 +17,7 @@ import (
 type Finals struct {
 	Rounds []purchasing.FinalRound
 	Sealed bool                    // the last round has not closed
-	Prices []purchasing.FinalPrice // of the closed rounds, the oldest first
+	Prices []purchasing.FinalPrice // the prices of the closed rounds, the oldest first
 	Now    time.Time
 }
 
@@ -120,7 +120,7 @@ func (k *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
 	return fen, round
 }
 
-// finalPriceOf is the price to propose for a bidder; 0: none is known. left reports that the bidder has left.
+// finalPriceOf returns a bidder's final price, or 0 if it is unknown or still sealed. left is true if the bidder has withdrawn.
 func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 	if k.Finals.Sealed {
 		return 0, false
@@ -132,6 +132,7 @@ func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 	return fen, false
 }
 
+// offerInReport returns the report's offer of the bidder with that index in the form's bidders.
 func (k *checker) offerInReport(bidder int) (Offer, bool) {
 	firms := k.form.bidderFirms()
 	for _, o := range k.form.Offers {
@@ -190,6 +191,7 @@ func (k *checker) describeFinalPrices() string {
 	return strings.Join(lines, "\n")
 }
 
+// describeSubmissions returns a Chinese clause for each final price of the bidder with that index: when and how it was submitted.
 func (k *checker) describeSubmissions(bidder int) (steps []string) {
 	b := k.form.Bidders[bidder]
 	for _, p := range k.Finals.Prices {

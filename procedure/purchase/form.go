@@ -50,7 +50,7 @@ type Form struct {
 	Bidders []Bidder `json:"bidders,omitempty"`
 	FinalPrices
 	Report
-	Awardee Awardee `json:"awardee,omitzero"` // read it with Form.awardee
+	Awardee Awardee `json:"awardee,omitzero"` // read it with Form.currentAwardee
 	ContractTerms
 	Delivery
 }
@@ -67,21 +67,21 @@ type NeedSurvey struct {
 type Solicitation struct {
 	Open   calendar.Date `json:"open,omitzero"`
 	OpenAt string        `json:"open_at,omitempty"` // the closing hour, 09:30; empty: 00:00
-	Place  string        `json:"place,omitempty"`   // of the opening
+	Place  string        `json:"place,omitempty"`   // the place of the opening
 	Served string        `json:"served,omitempty"`  // the names of the communities, for notices
 
 	Sole        Sole         `json:"sole,omitzero"`
 	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`
-	Finance     Contact      `json:"finance,omitzero"` // takes objections to a single source
+	Finance     Contact      `json:"finance,omitzero"` // the finance department, which receives objections to a single source
 }
 
 // ScoringRules are the 评审办法, which the invitation publishes.
 type ScoringRules struct {
-	Weight    int64 `json:"weight,omitempty"`    // of the price among 100 points
+	Weight    int64 `json:"weight,omitempty"`    // the points for the price, out of 100
 	Deduction int64 `json:"deduction,omitempty"` // percent off the price of small firms
 	// ConsortiumDeduction is the percent off the price of a consortium whose small firms hold enough of the contract.
 	ConsortiumDeduction int64                  `json:"consortium_deduction,omitempty"`
-	Criteria            []purchasing.Criterion `json:"criteria,omitempty"` // beside the price
+	Criteria            []purchasing.Criterion `json:"criteria,omitempty"` // the criteria other than price
 }
 
 // Clarification has the fields of the stage Change.
@@ -115,7 +115,7 @@ type ContractTerms struct {
 type Delivery struct {
 	Checked      []Checked     `json:"checked,omitempty"`
 	Booked       Booked        `json:"booked,omitzero"`
-	PayBy        calendar.Date `json:"pay_by,omitzero"` // of the part that was accepted last
+	PayBy        calendar.Date `json:"pay_by,omitzero"` // the last day for paying the part that was accepted last
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 	// Corrected are the texts of the notices that have corrected an acceptance, and CorrectedResults the facts of the last one.
 	Corrected        []string          `json:"corrected,omitempty"`
@@ -124,7 +124,7 @@ type Delivery struct {
 
 // Part is a part of the service that is accepted and paid by itself.
 type Part struct {
-	Day   calendar.Date `json:"day,omitzero"` // the last one of its service
+	Day   calendar.Date `json:"day,omitzero"` // the last day of the part's service
 	Price int64         `json:"price"`
 }
 

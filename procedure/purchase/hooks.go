@@ -2,7 +2,7 @@ package purchase
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns what the purchases feature asks about purchases.
+// Hooks returns the functions with which the purchases feature reads a purchase's offers, contract, notices and documents.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{

@@ -14,7 +14,7 @@ import (
 
 type intake struct{ purchasing.Reads }
 
-// Intake returns the validator of purchases.
+// Intake returns the functions that validate, file and plan purchases, and that write their notices.
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -24,7 +24,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
+// Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -43,6 +43,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
+// loadContext claims the buyer, and reads what a form is validated against at the filer's stage.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
@@ -73,7 +74,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, nil
 }
 
-// listEarlier returns the other purchases of the unit and the units merged into it, from cases and from the contract ledger.
+// listEarlier claims the buyer, and returns its other purchases and those of the units merged into it, from cases and contracts.
 func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, units, err := i.listPurchaseCases(ctx, who)
 	if err != nil {
@@ -92,8 +93,8 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 	return all, nil
 }
 
-// listPurchaseCases returns the open and completed purchases of the filer's unit and the units merged into it, and those units.
-// Lots count instead of their parent.
+// claimAndListPurchases claims the filer's unit, which orders concurrent filings. It returns the other open and completed purchases
+// of that unit and the units merged into it, and those units. Lots count instead of their parent.
 func (i intake) listPurchaseCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
@@ -149,7 +150,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake. It returns the filing and the title of a form.
+// File returns the filing and the title of a purchase, with the agent's mandate if the form names an agent.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// NoticeDuties is part of purchasing.Hooks. It returns the legal duties of each notice, by its id.
+// NoticeDuties returns the legal duties of each notice, by its id. placed holds the days on which notices appeared in the
+// designated medium.
 func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	n, err := newNotice(procedure.Posted{}, raw, events)
 	if err != nil {

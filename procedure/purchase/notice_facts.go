@@ -4,7 +4,7 @@ package purchase
 type NoticeFacts struct {
 	// Scoring reports that an invitation or a correction publishes the scoring rules.
 	Scoring bool         `json:"scoring,omitempty"`
-	Winner  *NamedWinner `json:"winner,omitempty"` // of a result
+	Winner  *NamedWinner `json:"winner,omitempty"` // set for a result notice
 	// Files reports that a result or a contract makes attachments of its answer public.
 	Files bool `json:"files,omitempty"`
 	// Refund reports that a cancellation promises to return deposits.

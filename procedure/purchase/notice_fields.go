@@ -72,7 +72,7 @@ func (k *checker) checkSoleSourceNotice() {
 	k.Findings = append(k.Findings, f.Finance.Check("finance", "财政部门")...)
 }
 
-// loadServed reads the names of the communities, which notices give as the place of service.
+// loadServed sets c.Served to the names of the form's communities, which notices state as the place of service.
 func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 	if len(f.Communities) == 0 {
 		return nil
@@ -82,6 +82,7 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 	return err
 }
 
+// deriveServed returns the field "served" with the names of the communities, or nil if there are none.
 func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
 
 // addToProposals proposes each part of a contact separately, so that parts the user has typed stay.
@@ -112,7 +113,7 @@ func withText(values map[string]any, field, text string) map[string]any {
 	return withValue(values, field, text)
 }
 
-// withValue sets a field among values, which may be nil.
+// withValue sets a field in values, allocating the map if it is nil, and returns the map.
 func withValue(values map[string]any, field string, value any) map[string]any {
 	if values == nil {
 		values = map[string]any{}
@@ -121,8 +122,8 @@ func withValue(values map[string]any, field string, value any) map[string]any {
 	return values
 }
 
-// loadLastUsed fills the contacts, the place and the qualifications that the stored form lacks with those of the unit's latest purchase that has them.
-// Qualifications carry over only between purchases of a similar item.
+// loadLastUsed sets c.LastUsed to the stored form, with missing contacts, place and qualifications copied from the unit's latest
+// purchase that has them. Qualifications carry over only between purchases of a similar item.
 func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	last := c.Stored
 	all, err := i.Concerning(ctx, c.Unit, Kind)

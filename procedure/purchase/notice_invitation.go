@@ -13,6 +13,7 @@ import (
 
 // The notices up to the opening.
 
+// writeNeed writes the notice that asks the public to comment on the draft need.
 func (n *notice) writeNeed() {
 	f := n.form
 	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
@@ -189,7 +190,7 @@ func (n *notice) writeCorrection() (err error) {
 	return nil
 }
 
-// changesSince has a row with the old and one with the new wording for each published term that differs from an earlier form.
+// changesSince returns a row with the old and one with the new wording for each published term that differs from the form was.
 func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
 		{"截止和开启时间", was.closingInBeijingTime(), f.closingInBeijingTime()},

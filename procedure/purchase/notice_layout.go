@@ -65,7 +65,7 @@ func joinNonEmpty(separator string, texts ...string) string {
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// inYuan formats an amount with its unit; 0 is no amount.
+// inYuan formats fen as yuan with the unit. It returns "" for 0.
 func inYuan(fen int64) string {
 	if fen == 0 {
 		return ""
@@ -113,6 +113,7 @@ func (n *notice) writeContacts() {
 		blocks.Text("3. 项目联系方式"), blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection))
 }
 
+// lines returns the rows of a notice with the agency's name, address and phone.
 func (a Agency) lines() blocks.Body {
 	return blocks.Join(Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
 }

@@ -29,7 +29,7 @@ const (
 	PaperCorrected      = "corrected"       // 验收结果更正公告
 )
 
-// Paper returns a notice of the purchase. Names and sums are added when it is recorded: see WriteNotice.
+// Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -71,7 +71,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake: the body of a notice, in the layout of the official platform.
+// WriteNotice returns the body of a notice in the layout of the official platform, and the NoticeFacts to record with it.
 func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	n, err := newNotice(posted, raw, before)
 	if err != nil {
@@ -151,7 +151,7 @@ func Verdicts(checked []Checked) (items []string) {
 	return items
 }
 
-// VerdictRows has a row for each item of an acceptance. One accepted at a reduced price is not labelled as passed.
+// VerdictRows returns a row for each item of an acceptance. An item accepted at a reduced price is not labelled as passed.
 func VerdictRows(checked []Checked) (rows blocks.Body) {
 	for _, c := range checked {
 		verdict := "合格"
@@ -173,7 +173,7 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 var noticeOfStage = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
 	TerminationNotice.Name: PaperTerminated, Notice.Name: PaperResult, ContractChange.Name: PaperContractChange}
 
-// Announce is part of procedure.Intake. It returns the notice that an answer will publish, if any.
+// Announce returns the notice that an answer will publish, if any.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

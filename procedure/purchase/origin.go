@@ -38,7 +38,8 @@ func lotOf(key string) (n int) {
 	return n
 }
 
-// ChildForm is part of procedure.Intake. A child keeps what was settled before the notice. A lot gets the rest with the repeated notice.
+// ChildForm returns the form of a lot or a renewal, and the parent's pinned rules. The form has the fields that were settled
+// before the parent's notice; a lot receives the others when it repeats that notice.
 func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.RawMessage, procedure.Rules, error) {
 	r, err := i.requireRecord(ctx, parent.Case)
 	if err != nil {
@@ -64,8 +65,9 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	return raw, r.State.Pinned, err
 }
 
-// RepeatedForm is part of procedure.Intake. It returns a lot's form for repeating its parent's notice. A correction copies only
-// the changed fields, so the lot's own corrections stay, and never advances a closing that the lot has postponed.
+// RepeatedForm returns a lot's form for repeating its parent's notice, or nil if the lot has ended, restarted or already published
+// the invitation. A correction copies only the changed fields, so the lot's own corrections stay, and never advances a closing
+// that the lot has postponed.
 func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (json.RawMessage, error) {
 	parent, err := i.requireRecord(ctx, rep.AsOf.Case)
 	if err != nil {
@@ -154,7 +156,7 @@ func ReadLots(ctx context.Context, cases procedure.Cases, parent *Record) ([]*Re
 	return lots, nil
 }
 
-// Lots is part of purchasing.Hooks. It lists a purchase's lots, with their cases and announced winners.
+// Lots lists a purchase's lots, with their cases and announced winners.
 func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, error) {
 	r, err := i.requireRecord(ctx, number)
 	if err != nil || len(r.Form.Lots) == 0 {

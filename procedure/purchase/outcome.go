@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Outcomes is part of purchasing.Hooks. It returns a firm's own published results, by round.
+// Outcomes returns a firm's own published results, by round.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil {

@@ -47,7 +47,7 @@ type planner struct {
 	draft         Draft
 	pack          rules.Pack
 	rows          []stepRule
-	days          map[string]calendar.Date   // of the steps that are known
+	days          map[string]calendar.Date   // the days computed so far, by step key
 	earliestBasis map[string]procedure.Basis // the basis of each step's earliest day
 	steps         []procedure.DayStep
 	findings      []procedure.Finding

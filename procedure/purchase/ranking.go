@@ -56,7 +56,7 @@ func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	return s
 }
 
-// checkLowOffers returns the offers that must be explained before the ranking. Struck-out offers are compared too.
+// lowOffers returns the abnormally low offers, which must be explained before the ranking. Struck-out offers are compared too.
 func (f Form) lowOffers(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 	compared := f.selectOffers(func(Offer) bool { return true })
 	if len(compared) == 0 {
@@ -65,7 +65,7 @@ func (f Form) lowOffers(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 	return rule.LowRates().Review(compared, f.Limit(), nil)
 }
 
-// selectOffers returns the offers within the price limit that include accepts, each under its label.
+// selectOffers returns the offers that are within the price limit and for which include is true, each under its label.
 func (f Form) selectOffers(include func(Offer) bool) (all []rules.Offer) {
 	for _, o := range f.Offers {
 		if include(o) && o.Price <= f.Limit() {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Recheck is part of procedure.Intake. It shows reviewers the year's current total for the purchase's item.
+// Recheck returns, at the review stages, a finding with the year's current total for the purchase's item: see RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil
@@ -30,8 +30,9 @@ func (f Form) asBought(number string) rules.Bought {
 		Approved: rules.NamesApproval(f.Approval)}
 }
 
-// RecheckTotal adds the buyer's other purchases of the same item and year to one that is up for approval. It warns of the total if there
-// are any, and blocks a purchase below the limit that those before it take up to the limit.
+// RecheckTotal claims the buyer, and adds its other purchases of the same item and year to own, which is up for approval. It returns
+// a warning with the total if there are any. The finding blocks if own is a below-limit purchase and reaches the limit together
+// with those that take precedence.
 func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
 	i := intake{r}
 	started, err := i.Events(ctx, filed.Number, 0, 1)
@@ -85,7 +86,7 @@ func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]ru
 
 type readsWithoutMerges struct{ purchasing.Reads }
 
-// MergedInto implements procedure.Merges.
+// MergedInto returns no units, which hides mergers from the caller.
 func (readsWithoutMerges) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
 
 // listPreceding returns those of numbers that the filer's own unit buys below the limit and that take precedence over the filer's

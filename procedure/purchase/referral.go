@@ -14,13 +14,13 @@ import (
 	"gongzhi/rules"
 )
 
-// ListEarlier returns the other purchases of the filer's unit and the units merged into it, from all cases and the contract
-// ledger.
+// ListEarlier claims the filer's unit, and returns its other purchases and those of the units merged into it, from all cases and
+// the contract ledger.
 func ListEarlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{r}.listEarlier(ctx, who)
 }
 
-// Refer returns the referral to another procedure's form, with those of the values that are filled in.
+// Refer returns a referral to another procedure's form, prefilled with values. It deletes the zero values from that map.
 func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.Alternative {
 	maps.DeleteFunc(values, func(_ string, v any) bool { return reflect.ValueOf(v).IsZero() })
 	return &procedure.Alternative{Kind: kind, Label: label, Form: values}

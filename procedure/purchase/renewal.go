@@ -170,6 +170,7 @@ func (f Form) renewedOffer() (Offer, bool) {
 	return o, true
 }
 
+// checkRenewalTerms checks the service period and the budget of a renewal.
 func (k *checker) checkRenewalTerms() {
 	f := k.form
 	k.checkServiceTerm()

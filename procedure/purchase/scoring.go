@@ -23,6 +23,7 @@ var scoringFields = []string{"weight", "deduction", "criteria"}
 // noticeScoringFields are scoringFields and the rate that only a notice or its correction sets.
 var noticeScoringFields = append([]string{"consortium_deduction"}, scoringFields...)
 
+// hasOwnScoring reports whether the form states scoring rules, so that the rule pack's default does not apply.
 func (f Form) hasOwnScoring() bool {
 	if isScored(f.Channel) {
 		return f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0
@@ -75,6 +76,7 @@ func (f Form) scoringParagraph(s State) string {
 	return "【评审办法】" + f.publishedScoringText(s)
 }
 
+// checkScoringToPublish checks the scoring rules that a notice will publish, and warns if the default rules will apply instead.
 func (k *checker) checkScoringToPublish() {
 	k.checkConsortiumDeduction()
 	switch f := k.form; {
@@ -86,6 +88,7 @@ func (k *checker) checkScoringToPublish() {
 	}
 }
 
+// scoringField returns the form field at which findings about the scoring rules are shown.
 func (k *checker) scoringField() string {
 	if isScored(k.form.Channel) {
 		return "weight"
@@ -130,8 +133,8 @@ func (k *checker) checkScoringAsPublished() bool {
 	return false
 }
 
-// LockedFields is part of procedure.Intake: a report cannot change scoring rules that the notice has stated, nor its computed
-// ranking, and a lot has no lots.
+// LockedFields returns the fields that the user cannot edit at a stage: a report's computed ranking and published scoring rules,
+// and the lots of a case that is itself a lot.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	if stage != Evaluation.Name && stage != Invitation.Name && stage != Again.Name {
 		return nil, nil

@@ -10,13 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases is part of purchasing.Hooks. It lists the purchase cases that count against splitting.
+// Purchases claims the filer's unit, and lists its purchase cases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.listPurchaseCases(ctx, who)
 	return all, err
 }
 
-// Heard is part of purchasing.Hooks. It returns the communities' opinions on the part that is being accepted.
+// Heard returns the communities' opinions on the part that is being accepted.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	for _, a := range s.Opinions {
@@ -60,7 +60,8 @@ func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// Settles is part of purchasing.Hooks. It returns what a stage copies from the contract ledger, or what the ledger still lacks.
+// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
+// stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
 	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
@@ -114,7 +115,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return r.Form.settlePart(r.State, stage, book), nil
 }
 
-// settlePart is Settles for the acceptance or the payment of the contract's current part.
+// settlePart blocks the acceptance or payment of the contract's current part until the ledger has it. Otherwise it returns the
+// payments to record.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {

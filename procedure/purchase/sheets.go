@@ -56,7 +56,8 @@ func (f Form) judgeNames() (names []string) {
 	return names
 }
 
-// nonPriceScores returns each supplier's mean score beside the price, from the sheets or else from their sums.
+// nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It uses the sheets of the offers
+// in left, or without sheets the entered sums.
 func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if isScored(f.Channel) && len(f.Sheets) > 0 {
 		sheets, err := ReadSheets(f.validSheets())

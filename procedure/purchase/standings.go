@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Standings is part of purchasing.Hooks. It returns the evaluation table of a form; published scoring rules override the form's.
+// Standings returns the evaluation table of a form; published scoring rules override the form's.
 func (i intake) Standings(ctx context.Context, number string, raw []byte, now time.Time) (purchasing.Standings, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -107,7 +107,8 @@ func (k *checker) standingRow(b Bidder) purchasing.Standing {
 	return row
 }
 
-// AddSheets enters the members' marks for the valid bidders. It returns the exact mean of each bidder whose sheets are all there and correct.
+// AddSheets adds the members' marks to the valid bidders in s. It returns the exact mean of each bidder whose sheets are complete
+// and correct.
 func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasing.Sheet) map[string]*big.Rat {
 	means := map[string]*big.Rat{}
 	for i := range s.Bidders {
@@ -143,7 +144,7 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 	return means
 }
 
-// AddScores enters the price score of each valid offer, and the total of those that have a mean.
+// AddScores adds to s the price score of each valid offer, and the total of those that have a mean.
 func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Offer, means map[string]*big.Rat) {
 	known, complete := map[string]*big.Rat{}, map[string]bool{}
 	for _, o := range valid {
@@ -170,7 +171,7 @@ func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Off
 	}
 }
 
-// AddRanks enters the final order. tied are the labels of the bidders with equal scores and prices.
+// AddRanks adds the final ranks to s. tied are the labels of the bidders with equal scores and prices.
 func AddRanks(s *purchasing.Standings, ranked []rules.Scored, tied []string) {
 	for _, r := range ranked {
 		b := rowOf(s, r.Bidder)
@@ -178,7 +179,7 @@ func AddRanks(s *purchasing.Standings, ranked []rules.Scored, tied []string) {
 	}
 }
 
-// rowOf returns the row of a valid bidder, or one outside the table for an offer that no qualified bidder made.
+// rowOf returns a pointer to the row of the valid bidder with a label, or to a throwaway row if there is none.
 func rowOf(s *purchasing.Standings, label string) *purchasing.Standing {
 	if at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool { return b.Label == label && b.Status == purchasing.BidValid }); at >= 0 {
 		return &s.Bidders[at]

@@ -20,7 +20,7 @@ type State struct {
 	rule rules.PurchaseRule
 	pack rules.Pack
 
-	Days map[string]calendar.Date // on which its stages ended, by name
+	Days map[string]calendar.Date // the day on which each stage ended, by stage name
 
 	// Rounds are the attempts to award the purchase. The last is the current one; a folded state has at least one.
 	Rounds []Round
@@ -28,7 +28,7 @@ type State struct {
 	Tenders []purchasing.TenderRound
 	// ScoringPublished reports that a notice of the current round has published scoring rules.
 	ScoringPublished bool
-	Documents        calendar.Date // on which the documents were last published or corrected
+	Documents        calendar.Date // the day on which the documents were last published or corrected
 	// Candidate is the current candidate's place in the ranking; 0: nobody is ranked yet.
 	Candidate int
 	Setback   Setback
@@ -42,7 +42,7 @@ type State struct {
 	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of an earlier winner.
 	StaleAwardee bool
 	Refund       Refund
-	Holds        []Pause // by remedies, ended ones only
+	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
 	heldSince    calendar.Date
 
 	// SignableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has
@@ -51,7 +51,7 @@ type State struct {
 	Signings     []Signing
 
 	Serving bool // the service has begun
-	Paid    int  // parts of the contract
+	Paid    int  // how many parts of the contract are paid
 	// Of the part that is not paid yet: what the communities have said, when it was accepted last (zero: never), and whether its payment
 	// is asked for.
 	Opinions []procedure.TaskAnswer
@@ -67,7 +67,7 @@ type Round struct {
 	Versions   []procedure.PostedNotice // the invitation and its corrections
 	// Opening and Evaluation are the ends of those stages; nil: the round has not come so far.
 	Opening, Evaluation *procedure.Moment
-	Ended               calendar.Date // on which it was declared failed; zero: it was not
+	Ended               calendar.Date // the day on which the round was declared failed, or zero
 }
 
 // Publication is a notice with the facts that it states.
@@ -81,7 +81,7 @@ type Publication struct {
 	// Result is the last result and Signed the day on which a signing was recorded, both as they were with this notice.
 	Result Announcement
 	Signed calendar.Date
-	Void   Voiding // only of a result and of a contract
+	Void   Voiding // set only for the notice of a result or a contract
 }
 
 // Announcement is a published result.
@@ -99,7 +99,7 @@ type Announcement struct {
 type Signing struct {
 	procedure.Moment
 	Round        int
-	Result       Announcement // on which it was signed; a renewal has none
+	Result       Announcement // the result that the contract follows; zero for a renewal
 	StaleAwardee bool         // see State
 	Published    bool
 	Void         Voiding
@@ -241,6 +241,7 @@ func (s *State) enterStage(day calendar.Date, stage string) {
 	}
 }
 
+// updateSignable sets SignableFrom at the first signing stage, and clears it when the case returns to the award or a new round.
 func (s *State) updateSignable(day calendar.Date, stage string) {
 	switch stage {
 	case Decided, Again.Name:
@@ -308,6 +309,7 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	return nil
 }
 
+// endFinals marks all calls for final prices in the last round of offers as ended.
 func (s *State) endFinals() {
 	if len(s.Tenders) == 0 {
 		return
@@ -318,6 +320,7 @@ func (s *State) endFinals() {
 	}
 }
 
+// addNotice appends a notice to Publications, and applies what it states: an invitation, a result, a contract or a round's end.
 func (s *State) addNotice(n procedure.PostedNotice) error {
 	facts, err := procedure.NoticeFacts[NoticeFacts](n.Event)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Suppose is part of procedure.Intake. It returns the outcome that a forecast assumes for a stage.
+// Suppose returns the outcome that a forecast assumes for a stage.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	switch s.Stage {
 	case Invitation.Name:

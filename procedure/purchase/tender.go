@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Tender is part of purchasing.Hooks. It returns the invitation as suppliers see it.
+// Tender returns the invitation as suppliers see it.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
 	return f.tender(s.Tenders), err
@@ -30,7 +30,7 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	return t
 }
 
-// Registration is part of purchasing.Hooks. It returns the kind and form of the case that registers a supplier's letter.
+// Registration returns the kind and form of the case that registers a supplier's letter.
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

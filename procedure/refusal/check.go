@@ -118,8 +118,8 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	return out
 }
 
-// Receipt returns the text of the 拒绝回执 of a settled form. It points to the admission only where one is possible. elsewhere are
-// matching items that were admitted for other communities.
+// Receipt returns the text of the 拒绝回执 for a normalised form. It mentions applying for admission only where that is possible.
+// elsewhere are matching items that were admitted for other communities.
 func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item) string {
 	reason, item := f.Reason.Text(), findNegativeItem(items, f.Matter)
 	switch {

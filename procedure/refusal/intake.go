@@ -13,13 +13,13 @@ import (
 
 type intake struct{ procedure.Reads }
 
-// Intake returns the validator of refusals.
+// Intake returns the functions that validate and file refusals.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{Check: i.Check, File: i.File}
 }
 
-// Check is part of procedure.Intake.
+// Check validates a refusal against the district's lists, returns the matching items, and proposes the date and the reason.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -66,7 +66,7 @@ func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter strin
 	return items, elsewhere, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing, which holds the text of the receipt, and the title of a refusal.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

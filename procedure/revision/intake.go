@@ -12,13 +12,13 @@ import (
 // intake validates revisions and previews how each will change the list.
 type intake struct{ procedure.Reads }
 
-// Intake returns the validator of revisions.
+// Intake returns the functions that validate, file and preview revisions of the district's list.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{Check: i.Check, File: i.File, Publishes: i.Publishes}
 }
 
-// Check is part of procedure.Intake.
+// Check validates a revision against the current list, and proposes keywords for each added or changed item.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -37,7 +37,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ ti
 	return check, nil
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a revision, with default keywords filled in.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -51,7 +51,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	return filing, form.Title, err
 }
 
-// Publishes is part of procedure.Intake: how the case will change the list that is in force now.
+// Publishes previews how a case will change the current list.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {

@@ -12,8 +12,8 @@ import (
 // Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same words as the
 // workflow will publish them. Both are nil for a procedure that offers no preview.
 type Hooks struct {
-	// Paper returns the notice that the next answer to a stage publishes, and that answer; nil if it publishes nothing, or nothing yet.
-	// disclosure tells voters what the published result reveals.
+	// Paper returns the notice that the next answer to a stage publishes, and that answer. The notice is nil if there is none yet.
+	// disclosure is the text that warns voters of what the published result reveals.
 	Paper func(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
 	Schedule func(f procedure.Filing) (procedure.Schedule, error)
@@ -27,13 +27,13 @@ type Reads interface {
 
 // Votes reads the votes of a unit.
 type Votes interface {
-	// FailedVotes returns those of the last few hundred votes that were counted and did not pass.
+	// FailedVotes returns the unit's votes that were counted and did not pass, among its last few hundred.
 	FailedVotes(ctx context.Context, unit string) ([]FailedVote, error)
 }
 
 // FailedVote is a vote that did not pass.
 type FailedVote struct {
-	Number string // of its case
+	Number string // the case number
 	Title  string
 	Ended  time.Time
 }

@@ -21,7 +21,7 @@ type Form struct {
 	Stay  []election.Member `json:"sitting,omitempty"`
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form strictly, marks it as a by-election, normalises its people and appends the added stations to Stations.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Partial, f.Sitting = true, f.Stay
@@ -33,7 +33,7 @@ func Parse(raw []byte) (Form, error) {
 // Facts holds what the workflow decides on.
 type Facts = election.Facts
 
-// Facts returns what the workflow decides on. There are no days while none is chosen.
+// Facts returns what the workflow decides on. The facts have no schedule until a polling day is chosen.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
 		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true}, nil
@@ -69,6 +69,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	return k.Findings
 }
 
+// checkScheme checks a by-election's mode, number of voters, sitting members, seats and polling day.
 func (k *checker) checkScheme() {
 	if k.Mode.Label() == "" {
 		k.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", lawCommittee)
@@ -128,7 +129,8 @@ func (k *checker) checkSittingMembers() {
 	}
 }
 
-// checkSeats refuses more seats than are vacant: by office if the committee is on record, otherwise by the form.
+// checkSeats checks the committee's size, and that the seats to be filled are vacant and bring it to the legal minimum. Vacancies
+// are counted by office if the committee is on record, and otherwise from the form.
 func (k *checker) checkSeats() {
 	least, most := k.Figures["committee_least"], k.Figures["committee_most"]
 	if k.Size < least || k.Size > most || k.Committee.Known() && k.Size != k.Committee.Size() {

@@ -13,7 +13,7 @@ import (
 
 type intake struct{ election.Shared }
 
-// Intake returns the validator of by-elections.
+// Intake returns the functions that validate, file and plan by-elections, and that write their notices.
 func Intake(r electing.Reads) procedure.Intake {
 	i := newIntake(r)
 	all := i.Intake()
@@ -21,7 +21,7 @@ func Intake(r electing.Reads) procedure.Intake {
 	return all
 }
 
-// Hooks returns the hooks of by-elections.
+// Hooks returns the functions with which the elections feature reads the form and state of a by-election.
 func Hooks(r electing.Reads) electing.Hooks {
 	i := newIntake(r)
 	hooks := i.Hooks()
@@ -36,7 +36,8 @@ func newIntake(r electing.Reads) intake {
 	})}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage against the current committee, which it claims. It proposes values for the scheme, and
+// plans the timetable of a new filing.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -78,7 +79,7 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 	return found
 }
 
-// hasOwnRoll reports whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
+// hasOwnRoll reports whether a by-election has a roll of its own. For a running case it reads the pinned figures instead of figures.
 func (i intake) hasOwnRoll(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
 		return election.HasOwnRoll(figures), nil
@@ -105,7 +106,8 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 	return all
 }
 
-// checkFiling adds the findings on a new by-election, and its timetable, to check.
+// checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or its street may
+// file, and no other by-election may be under way. It claims the community's committee.
 func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
@@ -145,7 +147,7 @@ func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, 
 	return check, err
 }
 
-// membersLeft counts the members of the committee as it is now.
+// membersLeft counts the current members of the committee of the form's community.
 func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -155,7 +157,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a by-election. For a running case, the facts are those that hold after the answer.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

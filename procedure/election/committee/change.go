@@ -34,7 +34,7 @@ func ChangeStage(segment string) procedure.Stage {
 // IsTooSmall reports whether so few members are left that the vacant seats must be filled (四川 art. 43).
 func IsTooSmall(left int64, figures map[string]int64) bool { return left < figures["committee_least"] }
 
-// VacancyNote returns the sentence of a notice on what follows when so many members are left.
+// VacancyNote returns the sentence of a notice that says whether a by-election must follow. left is the number of remaining members.
 func VacancyNote(left int64, figures map[string]int64) string {
 	if IsTooSmall(left, figures) {
 		return fmt.Sprintf("居民委员会现有成员 %d 人，不足 %d 人，须在 %d 个月内补选。", left, figures["committee_least"], figures["vacancy"])

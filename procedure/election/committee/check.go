@@ -2,7 +2,7 @@ package committee
 
 import "gongzhi/procedure"
 
-// CheckMemberCount compares the number of members with what is known of the committee.
+// CheckMemberCount adds a blocking finding to f unless serving is from 1 to 9 and equals the number of members on record, if any.
 func CheckMemberCount(f *procedure.Findings, c Committee, serving int64) {
 	switch {
 	case serving < 1 || serving > 9:
@@ -12,7 +12,7 @@ func CheckMemberCount(f *procedure.Findings, c Committee, serving int64) {
 	}
 }
 
-// CheckMember refuses a person who is not on the committee, as far as that is known.
+// CheckMember adds a blocking finding to f if the committee is on record and the named person is not a member.
 func CheckMember(f *procedure.Findings, c Committee, field, name string) {
 	if _, sits := c.Find(name); c.Known() && name != "" && !sits {
 		f.Block("committee.member", field, "%s不是现任居民委员会成员（现任：%s）", name, c.Names())

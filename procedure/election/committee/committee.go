@@ -28,7 +28,7 @@ const (
 
 // Committee is the current state of a residents' committee.
 type Committee struct {
-	Election string // number of the case that elected it; empty if it was elected off the platform, and is unknown
+	Election string // the number of the case that elected the committee; empty if it was not elected on this platform
 	Mode     rules.ElectionMode
 	Seats    map[rules.Office]int64
 	Members  []election.Member
@@ -96,8 +96,8 @@ type change struct {
 	apply func(*Committee)
 }
 
-// CasesOf returns the cases of some kinds about a community, the oldest first, including those that the street handled without the
-// community.
+// ClaimAndListCases claims a community's committee, and returns the cases of some kinds about that community, the oldest first.
+// They include cases that the street handled without the community.
 func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	if err := election.ClaimCommittee(ctx, community); err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds
 	}), err
 }
 
-// Of returns the current state of a community's committee.
+// Load computes the current committee of a community from its elections, recalls, departures and rulings. It claims the committee.
 func Of(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
 	filed, err := CasesOf(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
@@ -148,6 +148,7 @@ type form struct {
 	People  []election.Person  `json:"people"`
 }
 
+// changesOf returns the changes that a case and the rulings on it have made to the committee; none before its result is final.
 func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, rulings electing.Rulings) ([]change, error) {
 	var asked form
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
@@ -176,6 +177,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	return changesWithRulings(f, last, final, rulings), nil
 }
 
+// applyResult updates the committee with a count: a recall removes members, an election replaces all, and a by-election adds some.
 func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {

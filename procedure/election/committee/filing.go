@@ -30,7 +30,7 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// LoadContext returns the Context for a form. Its committee and rolls are empty while no community is chosen.
+// LoadContext returns the Context for a form, and claims the community's committee. Committee and Rolls are empty if community is "".
 func LoadContext(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
 	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
@@ -44,7 +44,7 @@ func LoadContext(ctx context.Context, r Reads, community string, who procedure.F
 	return c, err
 }
 
-// Place adds a blocking finding unless the filer's unit is the community or its street.
+// CheckFiler adds a blocking finding to check unless a community is chosen and the filer's unit is that community or its street.
 func (c Context) Place(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
 	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()
@@ -69,8 +69,8 @@ func streetHolders(ctx context.Context, r Reads, community, district string, on 
 
 // Hosts is who signs the notices of a case, and the figures with which it is filed.
 type Hosts struct {
-	Community string // by name
-	Office    string // of its street
+	Community string // the community's name
+	Office    string // the name of the street's office
 	Figures   map[string]int64
 }
 

@@ -23,7 +23,7 @@ type Roll struct {
 // Rolls are the latest rolls of a community, one for each mode in which it has voted here.
 type Rolls map[rules.ElectionMode]Roll
 
-// RollsOf reads the latest rolls of a community, with their corrections.
+// RollsOf returns the size of a community's latest published roll for each mode, with corrections. It claims the committee.
 func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string) (Rolls, error) {
 	filed, err := CasesOf(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
@@ -68,8 +68,8 @@ func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	return Roll{}
 }
 
-// CheckElectorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes with a
-// warning. note is the reason from the field roll_note.
+// CheckElectorate adds a warning to f if the typed number of voters differs from the latest roll. It never blocks, because people
+// move in and out. note is the reason from the field roll_note.
 func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
 	_, exact := rolls[mode]
 	switch roll := rolls.LowerBound(mode); {

@@ -18,7 +18,7 @@ type Form struct {
 	Community string        `json:"community"`
 	Name      string        `json:"name"`
 	Cause     Cause         `json:"cause"`
-	Day       calendar.Date `json:"day,omitzero"` // of the written resignation, or of what ended the office
+	Day       calendar.Date `json:"day,omitzero"` // the date of the written resignation, or of the event that ended the office
 	Proof     string        `json:"proof"`
 	Serving   int64         `json:"serving"` // members of the committee, this one included
 	rules.Meeting
@@ -64,7 +64,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// Paper returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
+// Notice returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
 func (f Facts) Paper(follows string) procedure.Posted {
 	return procedure.Posted{What: committee.NoticeChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
@@ -149,7 +149,7 @@ func (k *checker) checkMeeting() {
 	}
 }
 
-// deemedDoubt returns what the street must verify if a resignation takes effect at once without a meeting, or "".
+// deemedDoubt returns what the street must verify if a resignation is so old that it counts as accepted without a meeting, or "".
 func (k *checker) deemedDoubt() string {
 	if day := k.Facts("", "", k.Figures).Deemed; k.Figures["resignation"] == 0 || day.IsZero() || !day.Before(k.Today) {
 		return ""

@@ -13,7 +13,7 @@ import (
 
 type intake struct{ committee.Reads }
 
-// Intake returns the validator of departures.
+// Intake returns the functions that validate and file departures, and that write their notice.
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -21,12 +21,13 @@ func Intake(r electing.Reads) procedure.Intake {
 	}
 }
 
-// Hooks returns the hooks of departures.
+// Hooks returns the functions with which the elections feature reads a departure's member, meeting and remaining members.
 func Hooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage against the current committee, which it claims. For a new filing it also checks that the
+// filer is the community or its street, and plans the timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -83,7 +84,7 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a departure, with the current number of members and what the street must verify.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -110,7 +111,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce is part of procedure.Intake. It returns the notice that the seat is vacant.
+// Announce returns the notice that the seat is vacant if the answer publishes the change, and otherwise nil.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
@@ -119,7 +120,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return []procedure.Posted{f.Paper(committee.VacancyNote(f.Serving-1, on.Figures))}, nil
 }
 
-// WriteNotice is part of procedure.Intake. It adds the name of the member who has left.
+// WriteNotice returns the name of the member who has left, to be appended to the notice.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
@@ -135,7 +136,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: c.CountWithout(f.Name)}, err
 }
 
-// Parties is part of procedure.Intake: the member who leaves.
+// Parties returns the member who leaves as the only party to the case.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err

@@ -10,7 +10,7 @@ import (
 type BallotBoxes interface {
 	// LastPoll returns the latest ballot of a case; zero if none was opened.
 	LastPoll(ctx context.Context, number string) (StationPoll, error)
-	// IfVoided returns what voiding some boxes of that ballot would do to its result. takePart: their voters count as taking part.
+	// IfVoided returns how voiding some boxes would affect the latest ballot's result. With takePart, their voters count as turnout.
 	IfVoided(ctx context.Context, number string, boxes []BallotBox, takePart bool) (VoidEffect, error)
 }
 
@@ -19,7 +19,7 @@ type StationPoll struct {
 	Ballot  int // from 1
 	Day     calendar.Date
 	Voters  int64
-	Counted bool // it has a result, confirmed or not
+	Counted bool // the ballot has a result, confirmed or not
 	Boxes   []BallotBox
 }
 

@@ -41,7 +41,7 @@ type Station struct {
 
 // Remaining is how many members a committee has left.
 type Remaining struct {
-	Known   bool  `json:"known"` // false: it was elected elsewhere, and only the application tells
+	Known   bool  `json:"known"` // false if the committee was not elected on this platform: use the form's number
 	Members int64 `json:"members"`
 }
 
@@ -51,9 +51,9 @@ type Issue struct {
 	No    string `json:"no,omitempty"`
 	Title string `json:"title"`
 	By    string `json:"by"`
-	Stage string `json:"stage,omitempty"` // whose answer publishes it; empty: the filing does
-	Step  string `json:"-"`               // of the plan (DayStep.Key) on which it is due
-	If    string `json:"if,omitempty"`    // when there is one; empty: always
+	Stage string `json:"stage,omitempty"` // the stage whose answer publishes the notice; empty for the filing
+	Step  string `json:"-"`               // the plan's step (DayStep.Key) on which the notice is due
+	If    string `json:"if,omitempty"`    // the condition for publishing the notice, in Chinese; empty: always
 }
 
 // Choice is a person whom a form field offers.

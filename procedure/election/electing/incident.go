@@ -37,9 +37,9 @@ type Decision struct {
 // Incident is a decision that has taken effect.
 type Incident struct {
 	Decision
-	ID string    `json:"id"` // of the command that made it
+	ID string    `json:"id"` // the id of the command that made the decision
 	At time.Time `json:"at"`
-	// Round is the ballot's round before it: a repeated poll leaves the sheets of its stations there.
+	// Round is the ballot's counting round before the decision. The sheets of a station that votes again stay in that round.
 	Round int `json:"round,omitempty"`
 }
 

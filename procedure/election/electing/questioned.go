@@ -9,7 +9,7 @@ type Questioned struct {
 	Explanations []string `json:"explanations,omitempty"`
 }
 
-// String returns it as a sentence for a notice or a report.
+// String returns the doubts and explanations as a sentence for a notice or a report.
 func (q Questioned) String() string {
 	text := q.Station + "的计票单有疑点，" + strings.Join(q.Doubts, "；") + "。"
 	for _, e := range q.Explanations {

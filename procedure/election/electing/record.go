@@ -18,7 +18,7 @@ type Fact struct {
 // Known reports whether the fact is on record.
 func (f Fact) Known() bool { return !f.At.IsZero() }
 
-// And returns the fact that both are on record.
+// And combines two preconditions: it returns the first that is not on record, or the later one if both are.
 func (f Fact) And(other Fact) Fact {
 	if !f.Known() || other.Known() && f.At.After(other.At) {
 		return f
@@ -68,13 +68,13 @@ type Place struct {
 // Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.
 type Person struct {
 	Name      string // as on the ballot
-	No        string // on the roll
+	No        string // the number on the voters' roll
 	Office    rules.Office
 	Sex       string
 	Party     string // 政治面貌
 	Born      string // 1978年5月
 	Education string
-	Reason    string // for the nomination
+	Reason    string // the reason for the nomination
 	Nominator string
 	// Nominators are the voters who signed, as far as their names were entered.
 	Nominators []string
@@ -92,7 +92,7 @@ type Preselection struct {
 	Held     bool
 }
 
-// Coming is the ballot that follows the last confirmed count. Its Fact is that the day and the candidates are published.
+// Coming is the ballot that follows the last confirmed count. Its Fact is the publication of its day and candidates.
 type Coming struct {
 	Fact
 	Day    calendar.Date
@@ -113,14 +113,14 @@ type PartyRecord struct {
 	Community string // unit code
 	Term      int64
 	Seats     int64
-	// Candidates are in stroke order. Approved is that the street has approved them.
+	// Candidates are in stroke order. Approved is when the street approved them.
 	Candidates []string
 	Approved   Fact
 	Superior   string // code of the unit that approved them
 	// Runoff is the later vote among those whom the street's ruling has left tied; RunoffDue is known while it is awaited.
 	Runoff    rules.Contest
 	RunoffDue Fact
-	// Elected is that the members of the committee are settled.
+	// Elected is when the members of the committee were settled.
 	Elected  Fact
 	Meetings []PartyMeeting
 	Members  []string

@@ -11,12 +11,12 @@ const ResidenceFigure = "residence_months"
 // Franchise is who may vote in an election.
 type Franchise struct {
 	Community string
-	Day       calendar.Date      // on which people have to be of age
+	Day       calendar.Date      // the day on which voters must be of age
 	Mode      rules.ElectionMode // every voter, or one of each household or group
-	Months    int64              // of work here that a community worker from elsewhere needs
+	Months    int64              // months of work in the community that a community worker from elsewhere needs
 	Residence int64              // months of living here that a resident without local hukou needs; 0: no minimum
-	Proxies   []Proxy            // as far as their list is published
-	Partial   bool               // it fills vacant seats only: the last roll may be taken over, and corrected
+	Proxies   []Proxy            // the published proxies
+	Partial   bool               // true for a by-election, which may copy and correct the last roll
 	// ResidenceLaw cites the rule that sets Residence.
 	ResidenceLaw string
 	// Nominees have a name, and a number where the form gives one.

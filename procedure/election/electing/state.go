@@ -30,7 +30,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 	return s, err
 }
 
-// Apply adds one event to the state: see procedure.History.Fold.
+// Apply records a Started or Counted event in the state, and ignores the others. It is a callback for procedure.History.Fold.
 func (s *State) Apply(m procedure.Moment, payload any) error {
 	switch p := payload.(type) {
 	case procedure.Started:
@@ -91,7 +91,7 @@ func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// Fact returns the fact that a stage has ended with the answer and has not been opened again.
+// Fact returns when a stage ended with the answer. If it has not, or is open again, the Fact holds the text waitsFor instead.
 func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact {
 	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.IsUnfinished(stage) {
 		return Fact{At: exit.At}
@@ -110,6 +110,7 @@ func (s State) Confirmed(listing ...string) (all []Confirmed) {
 // LastPassed returns when one of the stages last ended with an answer other than giving it up; zero if none has.
 func (s State) LastPassed(stages ...string) time.Time { return s.passedBefore(s.Last.Index+1, stages) }
 
+// passedBefore returns when one of the stages last ended before the event with that index, other than by Abandon; zero if none did.
 func (s State) passedBefore(index int, stages []string) time.Time {
 	for _, e := range slices.Backward(s.Exits) {
 		if e.Index < index && e.Answer != procedure.Abandon && slices.Contains(stages, e.Stage) {

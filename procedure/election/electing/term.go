@@ -41,24 +41,25 @@ type Term struct {
 	Name      string
 	Street    string // unit above it
 	Path      string
-	Kind      procedure.Kind // of the procedure that elects the next committee
+	Kind      procedure.Kind // the procedure that elects the next committee
 	Case      string         // the election that is under way; empty: none
 	Elected   calendar.Date  // when people voted last; zero: never here
 	Ends      calendar.Date  // zero: nobody knows
 	Entry     TermEntry
 	Postponed Ruling        // the approval that Ends follows; zero: none
-	Rules     TermRules     // of its district
+	Rules     TermRules     // the rules of the community's district
 	Told      calendar.Date // when the street was reminded last; zero: never
 }
 
-// TermEntry is a day that a user entered. It counts until people vote again.
+// TermEntry is an end of term that a user entered. It applies until the community's next election.
 type TermEntry struct {
-	Ends calendar.Date // zero: nobody has, or it was taken back
-	On   calendar.Date // on which it was entered
+	Ends calendar.Date // the end of the term; zero if none was entered, or the entry was removed
+	On   calendar.Date // the day of the entry
 	By   string        // name
 }
 
-// ComputeEnd sets Ends to the day approved or entered last since the last election, or else to that election plus a term.
+// ComputeEnd sets Ends to the latest end that was approved or entered since the last election, or else to that election plus a
+// term. It clears an Entry or Postponed that no longer applies, and a reminder that predates the postponement.
 func (t *Term) ComputeEnd(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
@@ -83,7 +84,7 @@ func (t Term) endsWithin(months int, today calendar.Date) bool {
 	return t.Case == "" && !t.Ends.IsZero() && !today.Before(t.Ends.AddMonths(-months))
 }
 
-// Listed reports whether the community is among those that have to elect.
+// Listed reports whether the term ends within r.Listed months, or has ended, while no election is under way.
 func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.endsWithin(r.Listed, today) }
 
 // NeedsReminder reports whether the street must be reminded now. One end is never announced twice, even if its day is corrected afterwards: a

@@ -61,13 +61,14 @@ type intake struct {
 	committee, party procedure.Intake // judge the elections of a community
 }
 
-// Intake returns the validator of programmes.
+// Intake returns the functions that validate and file programmes.
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r, election.Intake(r), party.Intake(r)}
 	return procedure.Intake{Check: i.Check, File: i.File}
 }
 
-// Check is part of procedure.Intake. A finding about the days is reported once, one about a community with its name.
+// Check validates each community's elections as if they were filed separately. It reports a finding about the days once, and a
+// finding about one community with that community's name.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := procedure.Decode[Form](raw)
 	if err != nil {
@@ -145,7 +146,7 @@ func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedu
 	return i.Check(ctx, raw, who, now)
 }
 
-// partyFields are the fields of this form in which those of a Party organisation's are filled in.
+// partyFields maps the fields of a Party election's form to the fields of this form that supply them.
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
 // mapFindings moves one community's findings to this form's fields, and adds its name to those about the community.
@@ -175,7 +176,7 @@ func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]p
 		Message: fmt.Sprintf("党员大会宜早于%s（%s）：一般先换党组织，再换居民委员会", plan[i].Title, plan[i].DueDay)}}, nil
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a programme.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := procedure.Decode[Form](raw)
 	if err != nil {

@@ -22,7 +22,7 @@ type Context struct {
 // Earlier is another recall of the same community.
 type Earlier struct {
 	Number string
-	People []string      // for whose recall too few have voted, or who are still to be voted on
+	People []string      // the members who were not recalled, or are still to be voted on
 	Again  calendar.Date // the last day on which the same facts cannot be brought up again; zero: it is under way
 }
 
@@ -102,7 +102,8 @@ func (k *checker) warnIfUnverified() {
 	}
 }
 
-// checkVoters compares the number of those who may vote with the record. The body that calls the vote cannot overrule the street's figure.
+// checkVoters compares the number of voters with the street's verified figure, or else the last roll. It blocks a number that differs
+// from the street's, and warns of other differences.
 func (k *checker) checkVoters() {
 	voters, source := k.knownVoters(k.Mode, k.Rolls)
 	switch {
@@ -176,6 +177,7 @@ func (k *checker) checkEarlierRecalls(name string) {
 	}
 }
 
+// checkCall checks the mode, number of voters, day, hours and stations of the vote that is being called.
 func (k *checker) checkCall() {
 	switch known := k.Committee; {
 	case k.Mode.Label() == "":

@@ -16,10 +16,10 @@ import (
 // Form is a recall as it is asked for, and what later stages add.
 type Form struct {
 	Community string             `json:"community"`
-	Received  calendar.Date      `json:"received,omitzero"` // when the committee or the street got it in writing
-	By        rules.ElectionMode `json:"by"`                // who asks for it together
+	Received  calendar.Date      `json:"received,omitzero"` // when the committee or the street received the written petition
+	By        rules.ElectionMode `json:"by"`                // the group that signed: voters, households or representatives
 	Signed    int64              `json:"signed"`
-	All       int64              `json:"all"`                 // of them
+	All       int64              `json:"all"`                 // the size of that group
 	RollNote  string             `json:"roll_note,omitempty"` // why All or Verified differs from the last roll
 	People    []Person           `json:"people"`
 	Reasons   string             `json:"reasons"`
@@ -34,7 +34,7 @@ type Form struct {
 	Day      calendar.Date      `json:"day,omitzero"`
 	Hours    string             `json:"hours,omitempty"`
 	Stations []election.Station `json:"stations,omitempty"`
-	Next     calendar.Date      `json:"next,omitzero"` // of another vote, when the first was void
+	Next     calendar.Date      `json:"next,omitzero"` // the day of a repeated vote, if the first was void
 
 	election.Incidents
 }
@@ -60,7 +60,7 @@ func (f Form) names() []string {
 	return names
 }
 
-// Parties is part of procedure.Intake: the members who are to be recalled.
+// Parties returns the members who are to be recalled, as parties to the case.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	var parties []procedure.Party
@@ -101,12 +101,12 @@ func readElection(raw []byte, figures map[string]int64) (rules.Election, []elect
 type Facts struct {
 	Title     string             `json:"title"`
 	Community string             `json:"community"`
-	Name      string             `json:"name"` // of the community
+	Name      string             `json:"name"` // the community's name
 	Street    string             `json:"street"`
 	Chief     bool               `json:"chief,omitempty"` // the chair is among those to be recalled: others call the vote
 	Serving   int64              `json:"serving"`
 	Latest    calendar.Date      `json:"latest"`  // the last day for the vote
-	CallBy    calendar.Date      `json:"call_by"` // and that on which it is called together in time
+	CallBy    calendar.Date      `json:"call_by"` // the last day for calling the vote with due notice
 	Mode      rules.ElectionMode `json:"mode,omitempty"`
 	Voters    int64              `json:"voters,omitempty"`
 	Day       calendar.Date      `json:"day,omitzero"`
@@ -151,7 +151,7 @@ const (
 	NoticeAgain = "again"
 )
 
-// Paper returns a notice as it would be published now. result is a ballot's result in numbers, or the sentence on a vacancy.
+// Notice returns the notice with the code what. result is a ballot's result in numbers, or the sentence on a vacancy.
 // street is true if the street has called the vote. WriteNotice adds the names.
 func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}

@@ -20,7 +20,7 @@ import (
 
 type intake struct{ committee.Reads }
 
-// Intake returns the validator of recalls.
+// Intake returns the functions that validate, file and plan recalls, and that write their notices.
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -29,7 +29,7 @@ func Intake(r electing.Reads) procedure.Intake {
 	}
 }
 
-// Hooks returns the hooks of recalls.
+// Hooks returns the functions with which the elections feature reads a recall's ballot, hours, documents and remaining members.
 func Hooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Elect: readElection, Hours: pollingHours, Record: documentRecord, MembersLeft: intake{r}.membersLeft}
 }
@@ -39,7 +39,8 @@ func pollingHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage against the current committee, which it claims, and against earlier recalls. For a new
+// filing it also checks that the filer is the community or its street, and plans the timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -95,7 +96,7 @@ func proposeCall(f Form, c committee.Context) map[string]any {
 	return all
 }
 
-// membersLeft counts the members of the committee. Those who are recalled have left with the count.
+// membersLeft counts the current members of the committee. Recalled members no longer count once the vote is confirmed.
 func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -133,7 +134,8 @@ func (i intake) listEarlierRecalls(ctx context.Context, community, self string, 
 	return out, nil
 }
 
-// narrowToFailed keeps in an ended recall only the members who were voted on and not recalled, and sets e.Again.
+// narrowToFailed returns an ended recall with only the members who were voted on and not recalled, and with Again set to the last
+// day on which a new recall on the same facts is barred.
 func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
 	s, err := procedure.ReadState(ctx, i, e.Number, Fold)
 	people := e.People
@@ -176,7 +178,7 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a recall, with the current number of members and any decision about polling stations.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -208,8 +210,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce is part of procedure.Intake. It returns the notice of the vote, of a repeated vote, of the result or of the vacancy.
-// The body that called the vote signs all but the last.
+// Announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the result or the vacancy.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
@@ -231,7 +232,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return nil, nil
 }
 
-// WriteNotice is part of procedure.Intake. It adds the members concerned, the reasons, the defence and the polling places.
+// WriteNotice returns the part of a notice that the workflow does not know: members, reasons, defence, polling places or votes.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -269,7 +270,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	return nil
 }
 
-// PlanDays is part of procedure.Intake: a recall has one day, that of the vote.
+// PlanDays returns the schedule of a recall, whose only step is the vote, and warns if that is after the legal limit.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {

@@ -41,6 +41,8 @@ func governs(ctx context.Context, units procedure.Units, who procedure.Filer, co
 	return slices.Contains(own, community), err
 }
 
+// checkFiling checks a new case: that the filer governs the community, and which election it is about. For a complaint (complains),
+// it also checks the receipt and the complainant or the appeal, and sets k.plan.
 func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 	if isBlank(k.Points) {
 		k.Block("form.required", "points", "请写明事实和理由")
@@ -85,6 +87,7 @@ func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 	return nil
 }
 
+// planTimetable sets k.plan to the deciding stage, with its due day counted from the receipt of the complaint.
 func (k *checker) planTimetable(ctx context.Context) error {
 	t := procedure.Timetable{Seats: k.reads, Calendar: k.cal, Who: k.who, Figures: k.pack.Values(), Sources: k.pack.Local, Communities: []string{k.Community}}
 	level := Facts{District: k.AgainstStreet || k.who.Actor.Role == procedure.GovernmentOffice}.Level()
@@ -93,7 +96,8 @@ func (k *checker) planTimetable(ctx context.Context) error {
 	return err
 }
 
-// findElection loads the election that the form names, or adds a finding and returns nil. It proposes the latest one.
+// findElection returns the election that the form names, with its rulings. If the form names none with a result, it adds a blocking
+// finding and returns nil; for an empty field it also proposes the latest election.
 func (k *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
 	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	if err != nil {
@@ -226,7 +230,7 @@ func (k *checker) checkNotSuperseded(ctx context.Context) error {
 	return err
 }
 
-// proposeAnnulment fills in what the case has said already: the reason of the decision, and the winners among the accused.
+// proposeAnnulment proposes values for empty fields: the reason from the decision on the case, and the accused among the winners.
 func (k *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
 	if k.Reason == "" {
 		s, err := procedure.ReadState(ctx, k.reads, k.who.Case, Fold)
@@ -279,7 +283,7 @@ func (k *checker) resolveUnseated(seated []election.Member) []string {
 	return everybody
 }
 
-// checkRepeatDay checks the day of the repeated election, as its filing will be checked.
+// checkRepeatDay sets k.Findings to the findings that filing the repeated election for the form's day would bring.
 func (k *checker) checkRepeatDay(ctx context.Context) error {
 	held, err := election.FindHeld(ctx, k.reads, k.Election)
 	if err != nil {

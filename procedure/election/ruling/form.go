@@ -38,7 +38,7 @@ type Form struct {
 	From    electing.Step  `json:"from,omitempty"`
 	Reason  string         `json:"reason,omitempty"`
 
-	Day calendar.Date `json:"day,omitzero"` // of the repeated election
+	Day calendar.Date `json:"day,omitzero"` // the day of the repeated election
 }
 
 // Appeal is the Round of a request to review the decision on a complaint (复核).
@@ -82,7 +82,7 @@ type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`
 	Election  string `json:"election"`
-	Name      string `json:"name"` // of the election
+	Name      string `json:"name"` // the election's title
 	Host      string `json:"host"` // who signs the notices
 	District  bool   `json:"district,omitempty"`
 	// Above: the district only records what the authority above it has decided.
@@ -145,7 +145,7 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 	return n
 }
 
-// Decided returns the notice of the decision on a complaint. It says nothing about the complainant.
+// ComplaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
 func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Posted {
 	title, received := "申诉处理结果公告", "结果的书面申诉"
 	decision := fmt.Sprintf("经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", outcome, figures[AppealFigure])
@@ -158,7 +158,7 @@ func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Poste
 	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
 }
 
-// Outcome words the answer that ends a complaint; empty: the answer does not end it.
+// Outcome returns the Chinese clause for an answer that ends a complaint, or "" if the answer does not end it.
 func (f Facts) Outcome(stage string, a procedure.Answer) string {
 	switch l := f.Level(); {
 	case stage == l.Decide.Name && a == procedure.Object && f.Appeal:
@@ -177,7 +177,7 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 	return ""
 }
 
-// Papers returns the notices that an answer publishes.
+// Notices returns the notices that an answer publishes.
 func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
 	if stage == f.Level().Annul.Name && a == procedure.Submit {
 		all = append(all, f.AnnulmentNotice())
@@ -188,7 +188,7 @@ func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64
 	return all
 }
 
-// Announce is part of procedure.Intake.
+// Announce returns the notices that an answer publishes: of an annulment, and of the decision on a complaint.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
@@ -197,7 +197,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return f.Papers(stage, answer, on.Figures), nil
 }
 
-// WriteNotice is part of procedure.Intake: the reason of an annulment, and who loses a seat.
+// WriteNotice returns the reason and the unseated winners for the notice of an annulment, and nothing for other notices.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil || n.What != electing.NoticeAnnulled {
@@ -207,7 +207,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (
 	return procedure.Content{Body: body}, nil
 }
 
-// Suppose is part of procedure.Intake. Nobody can foresee what will be declared void, or the day of the new vote.
+// Suppose tells a forecast which answers are unknown: what will be declared void, and the day of the new vote.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Unknown: slices.Contains([]string{Street.Annul.Name, District.Annul.Name, Repeat.Name}, s.Stage)}, nil
 }

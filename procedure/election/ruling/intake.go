@@ -20,10 +20,10 @@ type intake struct {
 	of func() procedure.Procedure
 }
 
-// ComplaintIntake returns the validator of complaints.
+// ComplaintIntake returns the functions that validate and file complaints, and that write their notices.
 func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
 
-// AnnulmentIntake returns the validator of annulments.
+// AnnulmentIntake returns the functions that validate and file annulments, and that write their notices.
 func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments}.asIntake() }
 
 func (i intake) asIntake() procedure.Intake {
@@ -33,7 +33,7 @@ func (i intake) asIntake() procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -81,7 +81,7 @@ func findComplaint(ctx context.Context, cases procedure.Cases, number string) (*
 	return filed, f, err
 }
 
-// File is part of procedure.Intake. The case belongs to the election that it is about.
+// File returns the filing and the title of a complaint or an annulment, as a child of the election that it is about.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -127,6 +127,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
+// governmentName returns the name with which a district's government signs notices.
 func governmentName(ctx context.Context, units procedure.Units, district string) (string, error) {
 	names, err := units.UnitNames(ctx, district)
 	if err != nil || strings.HasSuffix(names[0], "街道") { // a street without a district is its own
@@ -140,7 +141,7 @@ func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, err
 	return s.District, err
 }
 
-// Parties is part of procedure.Intake: the candidates and winners, the community, and whom the complaint is against. They are
+// Parties returns the parties to the case: the candidates, the winners, the accused and the community. Each person is
 // recused whether their post is in the community, in its street or in the unit that filed the case.
 func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)

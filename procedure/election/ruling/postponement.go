@@ -70,7 +70,7 @@ type Postponing struct {
 	Until       calendar.Date `json:"until"`
 }
 
-// Paper returns the notice of the approval.
+// Notice returns the notice that the postponement is approved.
 func (p Postponing) Paper() procedure.Posted {
 	return procedure.Posted{What: electing.NoticePostponed, Title: p.Title + "公告", Signed: p.Host,
 		Text: fmt.Sprintf("经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。", strings.Join(p.Names, "、"), p.Until.Long())}
@@ -78,7 +78,7 @@ func (p Postponing) Paper() procedure.Posted {
 
 type postponer struct{ committee.Reads }
 
-// PostponementIntake returns the validator of postponements.
+// PostponementIntake returns the functions that validate and file postponements, and that write their notice.
 func PostponementIntake(r electing.Reads) procedure.Intake {
 	i := postponer{r}
 	return procedure.Intake{
@@ -86,12 +86,12 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 	}
 }
 
-// PostponementHooks returns the hooks of postponements.
+// PostponementHooks returns the function with which the elections feature finds the elections that a postponement moves.
 func PostponementHooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Moves: postponer{r}.listMoves}
 }
 
-// Check is part of procedure.Intake.
+// Check validates the reason and dates of a request, and each community's term and running elections. It also plans the timetable.
 func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
@@ -182,7 +182,7 @@ type runningElection struct {
 	number  string
 	kind    procedure.Kind
 	day     calendar.Date
-	repeats bool // a void election
+	repeats bool // it repeats a void election
 	voted   bool // it has a winner
 	// polling: a ballot is open.
 	polling bool
@@ -199,7 +199,7 @@ func (r runningElection) whyTooLate() string {
 	return ""
 }
 
-// RefusedAnswers is part of procedure.Intake: no notice announces a postponement while people vote.
+// RefusedAnswers refuses the approval while an election in one of the communities has a winner or an open ballot.
 func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil || stage != Approve.Name {
@@ -224,6 +224,8 @@ func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ t
 	return nil, nil
 }
 
+// listRunningElections returns a community's open committee elections, and its open Party elections whose meeting has not been
+// held. It claims the community's committee.
 func (i postponer) listRunningElections(ctx context.Context, community string) (all []runningElection, err error) {
 	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
 	if err != nil {
@@ -286,7 +288,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 	return moves, nil
 }
 
-// File is part of procedure.Intake.
+// File returns the filing and the title of a postponement.
 func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
@@ -308,7 +310,7 @@ func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ 
 	return filing, facts.Title, err
 }
 
-// Announce is part of procedure.Intake.
+// Announce returns the notice of the postponement if the answer approves it, and otherwise nil.
 func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var p Postponing
 	if err := json.Unmarshal(facts, &p); err != nil || stage != Approve.Name || answer != procedure.Agree {
@@ -317,7 +319,7 @@ func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _
 	return []procedure.Posted{p.Paper()}, nil
 }
 
-// WriteNotice is part of procedure.Intake: the reason.
+// WriteNotice returns the reason for the postponement, to be appended to the notice.
 func (postponer) WriteNotice(_ procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := procedure.Decode[Request](raw)
 	return procedure.Content{Body: blocks.Pair("理由", f.Reason)}, err

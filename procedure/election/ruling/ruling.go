@@ -48,6 +48,7 @@ var (
 	District = newLevel(district, "_district", "区级")
 )
 
+// newLevel returns the stages of the authority in seat. suffix is appended to their names, and prefix precedes their titles.
 func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 	forward := func(a procedure.Answer, label, said, after string) procedure.Option {
 		return procedure.Option{Answer: a, Label: label, Said: said, After: after, Effect: procedure.Forward, Opinion: true}

@@ -19,9 +19,9 @@ type Context struct {
 	Calendar    *calendar.Calendar
 	Pack        rules.Pack
 	Communities []string                 // the street's active communities
-	Offered     []purchasing.OpenedOffer // in all rounds, once they are opened
+	Offered     []purchasing.OpenedOffer // the online proposals of all rounds, once they are opened
 	Served      []string                 // the names of the communities with a need
-	Screened    []Proposal               // as the screening has registered them
+	Screened    []Proposal               // the proposals as the screening registered them
 }
 
 // checker collects the findings on a form at a stage.
@@ -163,6 +163,7 @@ func (k *checker) earliestClosing(published calendar.Date) calendar.Date {
 	return d.Day
 }
 
+// loadServed sets c.Served to the names of the communities with a need.
 func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (err error) {
 	c.Served, err = i.UnitNames(ctx, f.Communities()...)
 	return err
@@ -176,6 +177,7 @@ func (k *checker) noticeProposals() map[string]any {
 	return map[string]any{"last": k.earliestClosing(k.Today)}
 }
 
+// checkNotice checks the closing day of the call against the minimum period and the projects' start, and derives "served".
 func (k *checker) checkNotice() {
 	k.derived = map[string]any{"served": k.Served}
 	first := k.earliestClosing(k.Today)

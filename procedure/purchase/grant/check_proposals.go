@@ -13,6 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
+// loadOffered sets c.Offered to the opened online proposals.
 func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Context) (err error) {
 	c.Offered, err = listOnlineProposals(ctx, i, f, number)
 	return err
@@ -160,7 +161,7 @@ func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	return -1
 }
 
-// missingProposals proposes rows for online proposals that are unregistered or were resubmitted.
+// proposeMissingRows proposes form rows for online proposals that are unregistered or were resubmitted.
 func (k *checker) missingProposals() map[string]any {
 	f := k.form
 	var fresh []Proposal

@@ -13,7 +13,7 @@ import (
 // AwardID identifies the grant to a place of a call's ranking.
 func AwardID(call string, place int) string { return fmt.Sprintf("%s-p%d", call, place) }
 
-// Disclose is part of purchasing.Hooks. The proposed list is no award: objections may change it.
+// Disclose returns the open data of the call's notices. The proposed list is not an award, because objections may change it.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
 	s, err := Fold(events)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Dossier is part of purchasing.Hooks: a call has the experts' reviews. A repeated review is a round of its own.
+// Dossier returns the experts' reviews for the call's documents, each as a round of its own, and a draft while a review is open.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {

@@ -19,16 +19,16 @@ type Form struct {
 	Needs      []Need                 `json:"needs"`
 	Budget     int64                  `json:"budget"`
 	Source     string                 `json:"source"`           // 资金来源
-	Ceiling    int64                  `json:"ceiling"`          // for one project
-	Expected   int                    `json:"expected"`         // projects
+	Ceiling    int64                  `json:"ceiling"`          // the most that one project may get
+	Expected   int                    `json:"expected"`         // how many projects are expected to be funded
 	Social     bool                   `json:"social,omitempty"` // only social organisations may propose one
 	Contact    purchase.Contact       `json:"contact,omitzero"`
 	Conditions string                 `json:"conditions"`
-	From       calendar.Date          `json:"from,omitzero"` // of the projects
+	From       calendar.Date          `json:"from,omitzero"` // the first day of the projects
 	Until      calendar.Date          `json:"until,omitzero"`
 	Criteria   []purchasing.Criterion `json:"criteria"`
 
-	Last      calendar.Date `json:"last,omitzero"`    // on which proposals can come
+	Last      calendar.Date `json:"last,omitzero"`    // the last day for submitting proposals
 	Served    []string      `json:"served,omitempty"` // the names of Communities, for the notice
 	Change    string        `json:"change,omitempty"`
 	Proposals []Proposal    `json:"proposals,omitempty"`
@@ -50,10 +50,10 @@ type Need struct {
 
 // Proposal is a project that an organisation has proposed (申报书).
 type Proposal struct {
-	Name   string `json:"name"`           // of the organisation
+	Name   string `json:"name"`           // the organisation's name
 	Code   string `json:"code,omitempty"` // its unified social credit code
-	Title  string `json:"title"`          // of the project
-	Price  int64  `json:"price"`          // what it asks for
+	Title  string `json:"title"`          // the project's title
+	Price  int64  `json:"price"`          // the amount asked for
 	Passed bool   `json:"passed,omitempty"`
 	Why    string `json:"why,omitempty"` // why it has not passed, or what it still lacks
 }
@@ -69,7 +69,8 @@ type Grant struct {
 	Name   string `json:"name"`
 	Points string `json:"points"`
 	Fen    int64  `json:"fen"` // 0: nothing
-	// Why says why it gets less than it asks for, or how a tie was broken. Without a reason one that gets nothing follows when another declines (候补).
+	// Why explains a grant below the amount asked for, or how a tie was broken. A proposal with no grant and an empty Why is a
+	// reserve (候补): it moves up when another organisation declines.
 	Why string `json:"why,omitempty"`
 }
 
@@ -78,7 +79,7 @@ type Facts struct {
 	Title       string        `json:"title"`
 	Host        string        `json:"host"` // the street, as its notices are signed
 	Communities []string      `json:"communities"`
-	Places      []string      `json:"places"` // the same, by name
+	Places      []string      `json:"places"` // the names of Communities
 	Last        calendar.Date `json:"last,omitzero"`
 	Passed      int           `json:"passed,omitempty"`
 	Expected    int           `json:"expected"`
@@ -165,7 +166,7 @@ func (f Form) findProposal(label string) (Proposal, bool) {
 	return f.Proposals[i], true
 }
 
-// At returns the proposal at a place of the ranking, from 1.
+// ProposalAt returns the proposal at a place of the ranking, from 1.
 func (f Form) At(place int) (Proposal, bool) {
 	if place < 1 || place > len(f.Grants) {
 		return Proposal{}, false

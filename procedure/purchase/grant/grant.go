@@ -36,7 +36,7 @@ func PlatformBasis(why string) procedure.Basis {
 	return procedure.Basis{Text: "本平台设定：" + why, Tag: "D"}
 }
 
-// Display is the display period of the list of projects.
+// Display is the display period of the proposed list of grants, and Shown is its basis.
 var (
 	Display = *purchase.Workdays("display")
 	Shown   = PlatformBasis("拟资助名单公示 5 个工作日，接受异议")

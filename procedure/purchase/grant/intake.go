@@ -14,7 +14,7 @@ import (
 
 type intake struct{ purchasing.Reads }
 
-// Intake returns the validator of calls.
+// Intake returns the functions that validate and file calls for proposals, and that write their notices.
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -26,7 +26,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"
 
-// NameSubject is part of procedure.Intake. At the stage Succession it names the reserve proposal and its amount.
+// NameSubject returns the reserve proposal and its amount as the subject of a Succession task, and "" for other stages.
 func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
 	var place int
 	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {
@@ -43,7 +43,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
 }
 
-// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
+// Check validates a form at the filer's stage. For a new filing it also proposes the last contact and adds the timetable.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -145,7 +145,7 @@ func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Fil
 	return t.Plan, nil
 }
 
-// File is part of procedure.Intake. It returns the filing and the title of a form.
+// File returns the filing and the title of a call.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

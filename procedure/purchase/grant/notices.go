@@ -25,7 +25,7 @@ const (
 	PaperSummary = "summary" // 全部项目的结果
 )
 
-// Paper returns a notice of the call. Names and sums are added when it is recorded: see WriteNotice.
+// Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -49,7 +49,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake. It returns a notice's body, followed by the call's number and contact.
+// WriteNotice returns a notice's body, followed by the call's number and contact.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
@@ -90,7 +90,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 	return nil, nil
 }
 
-// declinedRows has a row for each organisation that has given up its grant so far.
+// declinedRows returns a row for each organisation that has declined its grant so far.
 func (f Form) declinedRows(s State) (rows blocks.Body) {
 	for _, project := range s.Outcomes {
 		place, _ := strconv.Atoi(project.Key)
@@ -126,8 +126,8 @@ var noticeOfAnswer = map[string]map[procedure.Answer]string{
 	Result.Name: {procedure.Publish: PaperResult},
 }
 
-// Announce is part of procedure.Intake. It returns the notice that an answer will publish, except those of a reserve's promotion
-// and of the projects' results, which need the event log.
+// Announce returns the notice that an answer will publish, except those of a reserve's promotion and of the projects' results,
+// which need the event log.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -6,7 +6,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Outcomes is part of purchasing.Hooks. An organisation learns its result when a list, or the end of the call, is published.
+// Outcomes returns an organisation's own result, under the number of the last call round. It returns nil until a list of grants,
+// or the end of the call without one, is published.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil || s.Listed == nil {

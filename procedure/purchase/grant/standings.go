@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Standings is part of purchasing.Hooks. It returns the review table of a form.
+// Standings decodes a form and returns its review table.
 func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (purchasing.Standings, error) {
 	f, err := Parse(raw)
 	return f.Standings(), err

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Tender is part of purchasing.Hooks: organisations hand in their proposals where suppliers hand in offers.
+// Tender returns the call as an invitation for offers, so that organisations submit proposals through the suppliers' pages.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
 	return f.tender(s), err

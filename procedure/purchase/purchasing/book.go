@@ -42,18 +42,18 @@ type BookCorrection struct {
 type BookedMilestone struct {
 	Name             string
 	Due              calendar.Date  // as it was agreed at first
-	Items            []AcceptedItem // those that were judged, as they were judged last; none of an advance
+	Items            []AcceptedItem // the judged items with their latest verdicts; none for an advance
 	Unjudged         bool           // an item has no verdict at all
 	Judged           time.Time      // when an item was last judged
 	Advance          bool           // paid without an acceptance
 	Stopped          bool           // an item was given up unaccepted
 	Asked, Satisfied int64          // people who took part in the last acceptance
-	Day              calendar.Date  // of the last acceptance
+	Day              calendar.Date  // the day of the last acceptance
 	Group            []string       // the members of its acceptance group (验收小组); may be empty
-	Opinion          string         // of the service's users at that acceptance
+	Opinion          string         // the opinion of the service's users at that acceptance
 	PayBy            calendar.Date  // the last day to pay what is owed
 	Owed             int64          // accepted, and not paid
-	Payments         []string       // those not reversed, in Chinese
+	Payments         []string       // the payments that were not reversed, in Chinese
 }
 
 // ReducedNote is the prefix of the note of an item that was accepted at a reduced price.

@@ -16,7 +16,7 @@ const Revoked = "以下变更登记有误，现予撤销："
 // Taken reports which entries of the contract ledger a case has already recorded.
 type Taken struct {
 	Assessed bool // an acceptance of the milestone
-	Accepted bool // and the case will not ask for another
+	Accepted bool // an acceptance after which the case will not ask for another
 	Paid     bool // its payments
 	Closing  bool // the termination or the settlement
 	Returned bool // the money that came back

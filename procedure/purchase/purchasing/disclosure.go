@@ -42,7 +42,7 @@ type Notice struct {
 	Repeats       bool // it is a lot's copy of a notice of the whole purchase
 	// Process identifies the attempt to award (a round), and Retries the failed one that it follows.
 	Process, Retries string
-	Lot              int // that it is about, where the process has lots
+	Lot              int // the lot that the notice is about, if the process has lots
 
 	Title, Need, Item string
 	Channel           rules.Channel
@@ -52,7 +52,7 @@ type Notice struct {
 	Lots              []InvitedLot
 
 	Ceiling  int64  // the highest valid price; 0: the budget
-	Agency   string // that conducts the purchase
+	Agency   string // the agency that conducts the purchase
 	Basis    AwardBasis
 	Criteria string // the rules of the evaluation
 	Renewal  string // whether the contract may be renewed, and which one it renews

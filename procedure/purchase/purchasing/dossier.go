@@ -42,8 +42,8 @@ type Act struct {
 	// At is the time of the act, or of the last event for a draft.
 	At    time.Time
 	Draft bool   // the act has not happened yet
-	Stage string // in which it happens
-	Round int    // of the purchase, from 1
+	Stage string // the stage in which the act happens
+	Round int    // the purchase's round, from 1
 	// Void says why the act no longer stands; empty: it does.
 	Void string
 }
@@ -53,7 +53,7 @@ type Party struct{ Name, Phone, Address string }
 
 // Project is a purchase as it was at an act.
 type Project struct {
-	Number      string // that suppliers know: a lot has that of its purchase
+	Number      string // the 项目编号; a lot has its parent's
 	Title       string
 	Need        string
 	Communities []string // unit codes
@@ -70,7 +70,7 @@ type Project struct {
 	WinnerPays      bool
 
 	Qualifications string
-	Consortia      bool // they may bid
+	Consortia      bool // consortia may bid
 	// SmallOnly reserves the whole purchase for small and medium firms, Reserved a part of it. ReservedSmall is for small and micro firms.
 	SmallOnly               bool
 	Reserved, ReservedSmall int64

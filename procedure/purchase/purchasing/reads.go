@@ -36,11 +36,11 @@ type Offers interface {
 
 // OpenedOffer is the summary of an offer that is read out at the opening.
 type OpenedOffer struct {
-	Name    string // of the supplier
+	Name    string // the supplier's name
 	Code    string // its 统一社会信用代码
 	Contact string // the person who acts for it
 	Fen     int64
-	Project string // that it proposes; empty: it offers what was asked for
+	Project string // the title of the proposed project in a call for grants; otherwise empty
 	// Members are the firms of a consortium, the supplier first; none: it bids alone.
 	Members []ConsortiumMember
 }

@@ -74,7 +74,8 @@ func (r *Record[F, S]) FormAt(m procedure.Moment) (F, error) {
 	return procedure.Decode[F](m.Form)
 }
 
-// DraftForm returns the current form without the answers of an earlier round to a stage, and with what is entered there now.
+// DraftForm returns the form for a draft document of a stage: the current form with the user's unsent input, and without the
+// fields that the stage asks for anew.
 func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, unsent Unsent) (draft F, err error) {
 	var form, entered map[string]json.RawMessage
 	if err := json.Unmarshal(r.Filed.Form, &form); err != nil {

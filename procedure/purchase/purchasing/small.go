@@ -105,13 +105,13 @@ func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string
 	return units, nil
 }
 
-// ClaimPurchases is ClaimBuyer for one unit.
+// ClaimPurchases declares a claim on one unit's purchases, contracts and vouchers, without the units merged into it.
 func ClaimPurchases(ctx context.Context, unit string) error {
 	return procedure.DeclareClaim(ctx, "purchases/"+unit)
 }
 
-// ReadSmallCases returns the small purchases of the filer's unit and of the units merged into it, without the filer's own case and those
-// that ended uncompleted.
+// ReadSmallCases claims the filer's unit and the units merged into it, and returns their open and completed small purchases other
+// than the filer's own case.
 func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all SmallCases, err error) {
 	units, err := ClaimBuyer(ctx, r, who.Actor.Unit)
 	if err != nil {
@@ -173,7 +173,7 @@ func (all SmallCases) Bought() []rules.Bought {
 	return bought
 }
 
-// MergeSimilar returns purchases in which the items that only resemble one count as the same.
+// MergeSimilar returns a copy of all in which every item that resembles item is replaced by it, so that they add up.
 func MergeSimilar(all []rules.Bought, item string) []rules.Bought {
 	all = slices.Clone(all)
 	for i, b := range all {

@@ -19,7 +19,7 @@ var replyTexts = map[procedure.Answer]string{
 	procedure.Refuse: "质疑不在法定期限内提出，不予受理。提得过早的，可以在所质疑的环节结束以后再提出。",
 }
 
-// Dossier is part of purchasing.Hooks: the letter, its answers, and the written reply to a 质疑.
+// Dossier returns the facts for printing a remedy: the letter, its answers, and the written reply to a 质疑.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {

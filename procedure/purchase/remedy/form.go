@@ -9,14 +9,14 @@ import (
 
 // Form holds a supplier's letter as the receiving office registers it.
 type Form struct {
-	Purchase  string                 `json:"purchase"`            // number of the case
-	Challenge string                 `json:"challenge,omitempty"` // of the 质疑 that a 投诉 follows
+	Purchase  string                 `json:"purchase"`            // the purchase's case number
+	Challenge string                 `json:"challenge,omitempty"` // the case number of the 质疑 that a 投诉 follows
 	By        string                 `json:"by"`                  // the supplier
 	Code      string                 `json:"code,omitempty"`      // its 统一社会信用代码
 	Received  calendar.Date          `json:"received,omitzero"`
 	About     purchasing.LetterAbout `json:"about,omitempty"`
 	Points    string                 `json:"points"`
-	Holds     bool                   `json:"holds,omitempty"` // it may change the result
+	Holds     bool                   `json:"holds,omitempty"` // the letter may change the result, so it suspends the purchase
 }
 
 // Facts holds what the workflow decides on.

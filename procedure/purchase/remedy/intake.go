@@ -17,13 +17,13 @@ type intake struct {
 	definition func() procedure.Procedure
 }
 
-// InquiryIntake returns the validator of 询问.
+// InquiryIntake returns the functions that validate and file inquiries (询问).
 func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries}.asIntake() }
 
-// ChallengeIntake returns the validator of 质疑.
+// ChallengeIntake returns the functions that validate and file challenges (质疑).
 func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges}.asIntake() }
 
-// ComplaintIntake returns the validator of 投诉.
+// ComplaintIntake returns the functions that validate and file complaints (投诉).
 func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
 
 func (i intake) asIntake() procedure.Intake {
@@ -32,7 +32,7 @@ func (i intake) asIntake() procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake. It validates a letter, and lists the deadlines that run from its receipt.
+// Check validates a letter against its purchase, and lists the deadlines that run from its receipt.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -95,7 +95,8 @@ func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []s
 	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.definition().Kind == purchase.Complaint && p.District == who.District
 }
 
-// checkAgainstPurchase checks that the purchase exists and is open, and that the letter is admissible and in time.
+// checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is admissible and
+// in time.
 func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	if f.Purchase == "" {
@@ -221,7 +222,8 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, 
 	return nil
 }
 
-// File is part of procedure.Intake. The case belongs to the purchase that it is about.
+// File returns the filing and the title of a remedy, as a child of its purchase. For a 质疑, the facts say whether it is in time and
+// suspends the purchase.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

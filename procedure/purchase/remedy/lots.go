@@ -18,7 +18,7 @@ func (k *checker) isBlocked(field string) bool {
 	return slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
 }
 
-// checkChallengedCase points to the correct case if a 质疑 names a renewal, or the wrong one of a purchase and its lots.
+// checkChallengedCase blocks a 质疑 that names a renewal, or a divided purchase instead of its lot, and names the correct case.
 func (i intake) checkChallengedCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// PaperDecision is the notice of the decision on a 投诉.
+// NoticeDecision is the code of the notice of the decision on a 投诉.
 const PaperDecision = "decision"
 
 // decisionTexts are the texts of the notice for each decision on a 投诉.
@@ -22,7 +22,7 @@ func (f Facts) Paper(a procedure.Answer) procedure.Posted {
 	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
 }
 
-// Announce is part of procedure.Intake. Only the decision on a 投诉 publishes a notice.
+// Announce returns the notice of the decision if the answer decides a 投诉, and otherwise nil.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || decisionTexts[answer] == "" {

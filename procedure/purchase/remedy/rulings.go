@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NameSubject is part of procedure.Intake. It repeats the registration's warnings in the tasks of a 质疑, since no user has seen
-// those of a letter that came online.
+// NameSubject returns the registration's warnings as the subject of a 质疑's tasks, since no user has seen those of a letter that
+// came online.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
@@ -38,7 +38,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return strings.Join(said, "；"), nil
 }
 
-// RefusedAnswers is part of procedure.Intake: a ruling may only order what the purchase can still do.
+// RefusedAnswers refuses the rulings that the purchase cannot carry out in its present state, such as a new award during performance.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil

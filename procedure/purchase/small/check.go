@@ -76,6 +76,7 @@ func (k *checker) applicationProposals() map[string]any {
 	return proposed
 }
 
+// checkApplication checks a new or revised application against its tier, and derives the assessment that approvers read.
 func (k *checker) checkApplication() {
 	f := k.form
 	k.RequireText("title", "买什么", f.Title, 60)
@@ -191,6 +192,7 @@ func (k *checker) checkStartAfterFiling(t Tier) {
 	}
 }
 
+// referToPurchase blocks a total that reaches the purchase limit, and offers the form of a full purchase instead.
 func (k *checker) referToPurchase(t total) {
 	f, limit := k.form, k.Pack.Figures[rules.PurchaseLimit]
 	finding := procedure.Finding{Level: procedure.Block, Code: "small.limit", Field: "amount",
@@ -292,7 +294,8 @@ func isReason(text string) bool {
 	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason && !identity.IsPlaceholderName(text)
 }
 
-// requireReason blocks a departure from the rule that has no reason, and warns of one that has.
+// requireReason blocks a deviation from the tier's rules that has no reason, and otherwise warns of it. departure describes the
+// deviation, and ask is the advice to the user.
 func (k *checker) requireReason(code, field, reason, departure, ask string) {
 	if !isReason(reason) {
 		k.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)

@@ -24,6 +24,7 @@ func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 
 func (k *checker) signingProposals() map[string]any { return map[string]any{"signed_on": k.Today} }
 
+// checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds the approved tier.
 func (k *checker) checkSigning() {
 	f := k.form
 	k.checkDates()
@@ -48,6 +49,7 @@ func (k *checker) acceptanceProposals() map[string]any {
 	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
+// checkAcceptance checks the day of the acceptance and the final amount, and derives the text that compares it with the approved one.
 func (k *checker) checkAcceptance() {
 	f := k.form
 	k.derived["signed_on"] = nil // left by a signing that was taken back

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// SignedContract is part of purchasing.Hooks. It returns the purchase's written contract, or nil if none is signed.
+// SignedContract returns the purchase's written contract, or nil if none is signed.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := purchasing.RequireRecord[Form](ctx, i, number, Fold)
 	if err != nil || !r.State.Signed {
@@ -37,7 +37,8 @@ func acceptanceStandard(need string) string {
 	return "见合同第一条"
 }
 
-// Settles is part of purchasing.Hooks. It blocks the stage Performance until nothing is left to do in the contract ledger.
+// Settles blocks the stage Performance until nothing is left to do in the contract ledger, and then returns the ledger's summary.
+// It returns nil for other stages.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if stage != Performance.Name {
 		return nil, nil
@@ -63,7 +64,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 }
 
-// RefusedAnswers is part of procedure.Intake. It refuses the answers to Performance that contradict the contract ledger.
+// RefusedAnswers refuses the answers to Performance that contradict the contract ledger.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Performance.Name {
 		return nil, nil

@@ -2,7 +2,7 @@ package small
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns what the purchases feature asks about small purchases.
+// Hooks returns the functions with which the purchases feature reads a small purchase's contract, tier, voucher and notices.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{

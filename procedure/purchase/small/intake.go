@@ -16,7 +16,7 @@ import (
 
 type intake struct{ purchasing.Reads }
 
-// Intake returns the validator of small purchases.
+// Intake returns the functions that validate and file small purchases, and that write their notices.
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
@@ -25,6 +25,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
+// loadContext claims the buyer, and reads what a form is validated against at the filer's stage.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
 	if c.Pack, err = who.Load(purchase.PackID); err != nil {
@@ -50,7 +51,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, err
 }
 
-// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
+// Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -99,7 +100,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake. It returns the filing, with the form's tier, and the title.
+// File returns the filing, with the form's tier, and the title.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -122,7 +123,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, f.Title, err
 }
 
-// Suppose is part of procedure.Intake. A forecast assumes that the acceptance passes without an overrun.
+// Suppose returns what a forecast assumes at a stage: that the acceptance passes without an overrun.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Acceptance.Name {
 		return procedure.Supposed{}, nil
@@ -130,13 +131,14 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Facts: map[string]any{"accepted_on": s.Day, "overrun": false}, Text: "验收合格，实际金额不超过批准的"}, nil
 }
 
-// Purchases is part of purchasing.Hooks. It lists the small purchases that count against splitting.
+// Purchases claims the filer's unit, and lists its small purchases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	return all.Bought(), err
 }
 
-// CaseWithVoucher is part of purchasing.Hooks. Vouchers are numbered anew each year.
+// CaseWithVoucher returns the number of the unit's other small purchase that was paid with a voucher in a year, or "". Vouchers are
+// numbered anew each year. It claims the filer's unit.
 func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	at := slices.IndexFunc(all, func(c purchasing.SmallCase) bool {

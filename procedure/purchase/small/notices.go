@@ -23,7 +23,8 @@ const (
 // DisplayTitle names the period of a public display.
 const DisplayTitle = "采购公示"
 
-// Paper returns a notice that is displayed until a day. Supplier and sums are added when it is recorded: see WriteNotice.
+// DisplayNotice returns the notice of an approved purchase or overrun. what is its code, and until the last day of its display.
+// WriteNotice adds the supplier and sums when it is recorded.
 func (f Facts) Paper(what, until string) procedure.Posted {
 	text := "下列小额采购已经批准，公示期满后购买。"
 	if what == PaperOverrun {
@@ -37,7 +38,7 @@ func (f Facts) TerminationNotice() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake. The body states the item, the supplier, the amounts and the reasons given.
+// WriteNotice returns the body of a notice: the item, the supplier, the amounts and the reasons given.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
@@ -93,7 +94,7 @@ func endReason(s State) string {
 	return "不再购买。"
 }
 
-// Announce is part of procedure.Intake: the last approval of a tier with a display publishes the notice.
+// Announce returns the display notice if the answer is the last approval in a tier that requires a display, and otherwise nil.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree || !f.Tier.Display {

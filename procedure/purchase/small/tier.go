@@ -123,7 +123,7 @@ func (t Tier) citeSources(pack rules.Pack) string {
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
 }
 
-// DescribeTier is part of purchasing.Hooks. It describes the tier of a year's total in fen.
+// DescribeTier describes in Chinese the tier of a year's total in fen.
 func (intake) DescribeTier(pack rules.Pack, total int64) string {
 	return TierOf(pack, total).Describe(pack)
 }

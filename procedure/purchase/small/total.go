@@ -36,7 +36,7 @@ func (t total) String() string {
 	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元", rules.Yuan(t.own), t.year, t.item, purchase.ListNumbers(t.with), rules.Yuan(t.fen))
 }
 
-// Recheck is part of procedure.Intake. It shows approvers the year's current total for the purchase's item.
+// Recheck returns, at the approval stages, a finding with the year's current total for the item: see purchase.RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	approval, overrun := strings.CutPrefix(stage, "overrun_")
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, approval) {

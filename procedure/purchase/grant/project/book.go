@@ -24,6 +24,7 @@ func (f Form) milestonesOfStage(b *purchasing.ContractBook, stage string) []purc
 	})
 }
 
+// payingStage returns the name of the stage that pays a milestone: First, Second or Rest.
 func (f Form) payingStage(m purchasing.BookedMilestone) string {
 	switch {
 	case m.Advance:
@@ -34,7 +35,8 @@ func (f Form) payingStage(m purchasing.BookedMilestone) string {
 	return Rest.Name
 }
 
-// Settles is part of purchasing.Hooks. It returns what a stage copies from the contract ledger, or what the ledger still lacks.
+// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
+// stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Correction.Name, Closing.Name}, stage) {
 		return nil, nil
@@ -90,7 +92,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{}, nil
 }
 
-// CheckSettlement is part of purchasing.Hooks: a project is settled after its last day, or once its case has asked for that.
+// CheckSettlement returns an error if the project's case is open, its last day has not passed, and it has not asked for settlement.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
@@ -114,7 +116,7 @@ func settleInstalment(milestones []purchasing.BookedMilestone) *purchasing.Settl
 	return s
 }
 
-// PaymentStage is part of purchasing.Hooks.
+// PaymentStage returns the stage that records a kind of payment.
 func (intake) PaymentStage(p purchasing.Payment) procedure.Stage {
 	return [...]procedure.Stage{purchasing.AfterAcceptance: Second, purchasing.AfterSettlement: Rest, purchasing.SurplusBack: Refund}[p]
 }

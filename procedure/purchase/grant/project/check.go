@@ -18,9 +18,10 @@ type Context struct {
 	Pack    rules.Pack
 	Call    *grant.Form   // nil: there is no such call
 	Granted calendar.Date // the day on which the project was opened
-	Paid    int64         // before the settlement, by the book
+	Paid    int64         // the sum paid before the settlement, from the contract ledger
 	Spent   *int64        // the expenses that the ledger recognises; nil before the settlement
-	// Accepted are the items of the last instalment, as the book has them, with the people who took part.
+	// Accepted are the ledger's verdicts on the last instalment. Heard users took part in that acceptance, and Satisfied of them
+	// were satisfied.
 	Accepted         []purchase.Checked
 	Heard, Satisfied int64
 	Assessed         bool // the case has recorded an acceptance

@@ -23,7 +23,7 @@ func (f Form) contractParts(firstDue calendar.Date) (all []purchasing.ContractPa
 	return all
 }
 
-// SignedContract is part of purchasing.Hooks: the agreement on the grant.
+// SignedContract returns the grant agreement as a contract, or nil if it is not signed.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {

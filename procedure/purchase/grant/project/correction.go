@@ -13,7 +13,7 @@ import (
 var Correction = purchase.NewCorrectionStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
-// TakenOver is part of purchasing.Hooks. It reports which ledger entries the case has recorded; of acceptances, only the last.
+// TakenOver reports which ledger entries of a milestone the case has recorded. The case records only the last acceptance.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
@@ -40,8 +40,8 @@ func (k *checker) deriveCorrection() {
 	maps.Copy(k.derived, k.correctionProposals())
 }
 
-// settleCorrection holds the amendment back until a reversed acceptance is made again, unless the settlement has ended that. Nothing of it
-// is public yet.
+// settleCorrection returns the ledger's corrections for the amendment. It blocks the amendment while a reversed final acceptance
+// still awaits its repetition; no acceptance has been published by then.
 func (f Form) settleCorrection(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
 		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {

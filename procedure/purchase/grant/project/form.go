@@ -12,11 +12,11 @@ import (
 
 // Form is the application. The call files the project's place and grant; later stages add the rest. Money is in fen.
 type Form struct {
-	Call  string `json:"call"` // number of the case
+	Call  string `json:"call"` // the case number of the call
 	Place int    `json:"place"`
 	Fen   int64  `json:"fen"`
 
-	Communities []string      `json:"communities,omitempty"` // that the project serves, of those of the call
+	Communities []string      `json:"communities,omitempty"` // the call's communities that the project serves
 	SignedOn    calendar.Date `json:"signed_on,omitzero"`    // the date on the agreement; zero: the day of the answer
 	From        calendar.Date `json:"from,omitzero"`
 	Until       calendar.Date `json:"until,omitzero"`
@@ -42,7 +42,7 @@ type Facts struct {
 	Second      int64         `json:"second,omitempty"`
 	Spent       int64         `json:"spent,omitempty"`
 	Paid        *int64        `json:"paid,omitempty"`    // before the settlement, by the book; nil: not settled, or by an earlier release
-	Refused     int           `json:"refused,omitempty"` // items of the last acceptance
+	Refused     int           `json:"refused,omitempty"` // how many items failed the last acceptance
 }
 
 // Parse decodes a form strictly.

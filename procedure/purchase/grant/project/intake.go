@@ -13,13 +13,13 @@ import (
 
 type intake struct{ purchasing.Reads }
 
-// Intake returns the validator of projects.
+// Intake returns the functions that validate and file funded projects, and that write their notice.
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose}
 }
 
-// Check is part of procedure.Intake. It validates a form at the filer's stage.
+// Check validates a form at the filer's stage, against its call and the contract ledger.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -59,7 +59,7 @@ func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Co
 	return err
 }
 
-// File is part of procedure.Intake. It returns the filing and the title of a form.
+// File returns the filing and the title of a project. Once expenses are entered, the facts include the sum paid so far.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -19,7 +19,7 @@ func (f Facts) Paper() procedure.Posted {
 	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake. The body states an early end, the verdicts, the users consulted and the amounts.
+// WriteNotice returns the body of the result notice: an early end, the verdicts, the users consulted and the amounts.
 func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
@@ -42,7 +42,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil
 }
 
-// Announce is part of procedure.Intake. Only the stage Closing publishes a notice.
+// Announce returns the result notice if the answer publishes it at the stage Closing, and otherwise nil.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Closing.Name || answer != procedure.Publish {

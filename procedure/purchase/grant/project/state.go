@@ -14,7 +14,7 @@ import (
 type State struct {
 	procedure.History
 	Opened  calendar.Date
-	Signing *procedure.Moment // of the agreement; nil: it is not signed
+	Signing *procedure.Moment // when the agreement was signed; nil if it is not
 	// FirstDue is the last day for the first instalment; zero: there is none.
 	FirstDue calendar.Date
 	Accepted time.Time // when the project was accepted last; zero: never

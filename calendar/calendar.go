@@ -159,6 +159,7 @@ func (c *Calendar) describeDay(d Date) string {
 	return joinNotes(why, forecast)
 }
 
+// statutoryName returns the name of the fixed-date statutory holiday on d, or "".
 func statutoryName(d Date) string {
 	for _, s := range fixedStatutoryDays {
 		if d.Month == s.month && d.Day == s.day {

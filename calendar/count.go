@@ -122,7 +122,7 @@ func (p Period) dayCount(start Date, sign int) int {
 	}
 }
 
-// countDaysForward completes a forward deadline in days or working days.
+// countDaysForward fills in the last day and the ledger of a forward deadline in days or working days.
 func (c *Calendar) countDaysForward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -178,8 +178,8 @@ func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	return true
 }
 
-// rollForward moves a last day that is a day off to the next working day (Civil
-// Code, 民法典, art. 203). A day on which the clock is paused cannot be the last.
+// rollForward returns day, or if it is a day off the next working day that is not paused (Civil Code, 民法典, art. 203). It adds the
+// days that it passes to d's ledger.
 func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -204,7 +204,7 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	}
 }
 
-// countDaysBackward completes a backward deadline in days or working days. Its ledger runs backward too.
+// countDaysBackward fills in the last day and the ledger of a backward deadline in days or working days. The ledger runs backward too.
 func (c *Calendar) countDaysBackward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -240,7 +240,7 @@ func (c *Calendar) countDaysBackward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// rollBackward moves a last day that is a day off to the previous working day.
+// rollBackward returns day, or if it is a day off the previous working day. It adds the days that it passes to d's ledger.
 func (c *Calendar) rollBackward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -263,6 +263,7 @@ func (d *Deadline) addLedgerDay(day Date, s Status, count int, note string) {
 	d.Ledger = append(d.Ledger, LedgerDay{Date: day, Status: s, Count: count, Note: note})
 }
 
+// markLastDay sets d.Day, and marks the last line of the ledger as the due day.
 func (d *Deadline) markLastDay(day Date, note string) {
 	last := &d.Ledger[len(d.Ledger)-1]
 	last.Status, last.Note = StatusDue, joinNotes(last.Note, note)

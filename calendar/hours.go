@@ -44,8 +44,8 @@ func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
 	return merged
 }
 
-// countHoursForward counts hours from the stated moment, through days off (Civil Code,
-// 民法典, art. 201), leaving out the exact spans of the pauses.
+// countHoursForward fills in the end and the ledger of a forward deadline in hours. Hours run from the stated moment and through days
+// off (Civil Code, 民法典, art. 201); the exact spans of the pauses do not count.
 func (c *Calendar) countHoursForward(d *Deadline) {
 	need := time.Duration(d.Rule.Period.N) * time.Hour
 	out := mergePauses(d.Anchor, d.Pauses)
@@ -68,6 +68,7 @@ func (c *Calendar) countHoursForward(d *Deadline) {
 	d.writeHourLedger(d.Due, need, out)
 }
 
+// countHoursBackward fills in the end and the ledger of a backward deadline in hours.
 func (c *Calendar) countHoursBackward(d *Deadline) {
 	d.Due = d.Anchor.Add(-time.Duration(d.Rule.Period.N) * time.Hour)
 	d.Day = DateOf(d.Due)
@@ -80,6 +81,7 @@ func (c *Calendar) countHoursBackward(d *Deadline) {
 	last.Note = joinNotes(last.Note, "至 "+formatMinute(d.Due))
 }
 
+// writeHourLedger adds a ledger line for each day from the anchor to end. need is the length of the period; out are the pauses.
 func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []pauseSpan) {
 	d.addLedgerDay(DateOf(d.Anchor), StatusStart, 0, "自 "+formatMinute(d.Anchor)+" 起算")
 	for day := DateOf(d.Anchor); !day.After(DateOf(end)); day = day.AddDays(1) {

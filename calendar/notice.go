@@ -23,6 +23,7 @@ var (
 var noticeExtension = regexp.MustCompile(`^(?:.*(?:如下|通知):?)?` + numbering + `?(?:经[^,]*(?:批准|同意),)?(?:决定|现)?将?` +
 	`(?:延长(?:(\d{4})年)?(\p{Han}+?)假期|(?:(\d{4})年)?(\p{Han}+?)假期延长)[至到](` + dayPattern + `)(?:,(` + dayPattern + `)起?(?:正常|恢复)?上班)?$`)
 
+// transcribeNotice builds a year's table from the text of the State Council's holiday notice.
 func transcribeNotice(text string) (Transcript, error) {
 	text = joinLines(text)
 	year := noticeYear.FindStringSubmatch(text)

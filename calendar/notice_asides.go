@@ -31,7 +31,7 @@ var (
 	offFirst       = regexp.MustCompile(`放假(?:(?:时间|日期)[为是]?:?|:)(` + daysPattern + `)(,共|$)`)
 )
 
-// cutAdvice separates what a sentence orders from what it only recommends.
+// cutAdvice splits a sentence of a holiday notice into its binding part (order) and the parts that are only recommendations.
 func cutAdvice(sentence string) (order string, advised []string) {
 	advised = adviceInside.FindAllString(sentence, -1)
 	sentence = adviceInside.ReplaceAllString(sentence, "")
@@ -47,7 +47,8 @@ func cutAdvice(sentence string) (order string, advised []string) {
 	return order, append(advised, rest)
 }
 
-// cutMentions removes the clauses that name a day without changing it: the festival's own day, and the weekday on which work resumes.
+// cutMentions returns the sentence without the clauses that name a day but make it neither off nor worked: the festival's own day,
+// and the weekday on which work resumes. It adds those clauses to s.mentions.
 func (s *section) cutMentions(sentence string) (string, error) {
 	clauses := splitClauses(sentence)
 	var kept []string

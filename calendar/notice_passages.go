@@ -44,6 +44,7 @@ type passage struct {
 	sentences []string
 }
 
+// isRegional reports whether the passage's name includes a holiday that is not a national one.
 func (p passage) isRegional() bool {
 	return strings.Trim(nationalHoliday.ReplaceAllString(p.name, ""), "、和及与暨") != ""
 }
@@ -78,7 +79,7 @@ func joinLines(text string) string {
 	return b.String()
 }
 
-// continuesLine reports whether line continues a name, or the words about a day, that the previous line began.
+// continuesLine reports whether line only looks like a heading, and in fact continues a holiday's name or a date from the line before.
 func continuesLine(last, line string) bool {
 	label, _, _ := strings.Cut(line, ":")
 	return strings.HasSuffix(last, "、") || len(nationalTail.FindString(last+label)) > len(label) ||
@@ -127,7 +128,8 @@ func splitPassages(text string) []passage {
 	return all
 }
 
-// headingInSentence returns the passage that a sentence such as 「肉孜节3月20日放假」 begins, with the text before and after the name.
+// headingInSentence finds a holiday's name within a sentence such as 「肉孜节3月20日放假」. It returns a new passage for that holiday,
+// with the text before and after the name. The passage has no name if there is none.
 func headingInSentence(sentence string) (before string, p passage, body string) {
 	m := inlineHeading.FindStringSubmatch(sentence)
 	if m == nil || !strings.Contains(m[4], "放假") || advicePattern.MatchString(m[1]+m[3]) {
@@ -136,8 +138,8 @@ func headingInSentence(sentence string) (before string, p passage, body string) 
 	return m[1], passage{name: withoutQuotes.Replace(m[3]), year: m[2], tentative: true}, m[4]
 }
 
-// parseHeading returns the passage that the label before a colon begins, and the text before the holiday's name. The passage has
-// no name if the label is not a heading.
+// parseHeading reads the text before a colon (label) as the heading of a holiday. It returns a new passage and the text before the
+// holiday's name; the passage has no name if label is not a heading. closed means that the notice's list of holidays has ended.
 func parseHeading(label, body string, closed bool) (before string, p passage) {
 	label = label[:afterName.FindStringIndex(label)[0]]
 	before = beforeName.FindString(label)
@@ -162,6 +164,7 @@ func parseHeading(label, body string, closed bool) (before string, p passage) {
 	return before, p
 }
 
+// grantsDayOff reports whether a text has a date and the word 放假 or 补休.
 func grantsDayOff(text string) bool {
 	return noticeDay.MatchString(text) && (strings.Contains(text, "放假") || strings.Contains(text, "补休"))
 }

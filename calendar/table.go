@@ -145,7 +145,7 @@ func checkFields(data []byte) error {
 // the years 2008 to 2060), a year after those, and a year with too few working days.
 func (t YearTable) Validate() error { return t.validateWith(t.checkFestivals) }
 
-// validateWith is Validate with the given check of the statutory days.
+// validateWith validates the table as Validate describes, but checks the statutory days with the given function.
 func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) error {
 	switch {
 	case t.Year < firstYear || t.Year > lastYear:
@@ -222,6 +222,7 @@ func (t YearTable) countWorkdays(off, work map[Date]bool) int {
 	return n
 }
 
+// checkHolidays refuses a named holiday that is malformed, includes a day which is not off, or overlaps another.
 func (t YearTable) checkHolidays(off map[Date]bool) error {
 	named := map[Date]bool{}
 	for _, h := range t.Holidays {

@@ -84,6 +84,7 @@ func (d Deadline) Sentence(now time.Time) string {
 	return fmt.Sprintf("自%s起 %s，至%s", start, d.Rule, d.Text(now))
 }
 
+// leftUnit returns the unit in which the remaining time is shown: hours, working days, or otherwise calendar days.
 func (d Deadline) leftUnit() Unit {
 	if u := d.Rule.Period.Unit; u == Hour || u == Workday {
 		return u

@@ -66,6 +66,7 @@ type listedDay struct {
 	Off  *bool  `json:"isOffDay"`
 }
 
+// transcribeList builds a year's table from the open-data format. papers are the addresses of the notices that the data cites.
 func transcribeList(year int, papers []string, days []listedDay) (Transcript, error) {
 	a := arrangement{year: year}
 	var names []string
@@ -103,6 +104,7 @@ type arrangement struct {
 	notes     []string
 }
 
+// addHoliday adds the days off and the make-up working days of one holiday. A day of another year is left out, with a note.
 func (a *arrangement) addHoliday(name string, off, work []Date) {
 	own := func(days []Date, what string) []Date {
 		days = slices.SortedFunc(slices.Values(days), Date.Compare)

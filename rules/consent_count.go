@@ -157,6 +157,7 @@ func normalizeUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 	return sorted, nil
 }
 
+// check refuses a unit whose area, use or owners are invalid for the unit of counting c.
 func (u RollUnit) check(c Counting) error {
 	if c != ByOwner {
 		if u.Area < 0 {

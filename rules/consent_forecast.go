@@ -71,6 +71,7 @@ func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	return f, nil
 }
 
+// prospect returns WillPass or WillFail if no way of casting the remaining ballots can change the outcome, and otherwise Open.
 func (r ConsentRule) prospect(t Totals) Prospect {
 	best := t
 	best.Yes, best.Signed = t.Yes.plus(t.uncastWeight()), Weight{}
@@ -102,6 +103,7 @@ func (r ConsentRule) minParticipants(t Totals) Weight {
 	return t.groups(r.Silent)[Participants]
 }
 
+// computeNeeds returns, for each measure that the rule tests, the participation and the yes votes that are still missing.
 func (r ConsentRule) computeNeeds(t Totals) []Need {
 	takesPart := t.castWeight()
 	if r.Silent == SilentAbstains {
@@ -136,6 +138,7 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 	return needs
 }
 
+// shortfall returns how far have is below least: 0 if it is not, and Unreachable if least is.
 func shortfall(least, have int64) int64 {
 	if least == Unreachable {
 		return Unreachable
@@ -169,6 +172,7 @@ func (r Ratio) leastAdded(part, whole int64) int64 {
 
 func product(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.NewInt(b)) }
 
+// describe states the prospect in Chinese. Unless final is set, it adds that ballots can still be changed.
 func (f Forecast) describe(final bool) string {
 	text := map[Prospect]string{
 		WillPass: "按已投的票，无论其余如何表决，票数都将达到规定比例。",

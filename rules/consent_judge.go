@@ -21,16 +21,14 @@ func (o Outcome) Label() string {
 	return map[Outcome]string{Passed: "通过", Rejected: "未通过", Invalid: "参与未达规定比例，表决不成立"}[o]
 }
 
-// TestResult is one test with its integers: it is met when left×denominator reaches
-// right×numerator.
+// TestResult is the result of one test: it is met if Left/Right reaches the test's ratio, compared in integers.
 type TestResult struct {
 	ConsentTest
 	Title string `json:"title"`
 	Left  int64  `json:"left"`
 	Right int64  `json:"right"`
 	Met   bool   `json:"met"`
-	// Decides is false for a share of nothing, and for consent when the quorum is not
-	// met: then Met decides nothing.
+	// Decides is false if Met has no effect on the outcome: Right is 0, or the test is one of consent and the quorum is not met.
 	Decides bool `json:"decides"`
 	// Shown is for people: the percentage rounded down, with the exact fraction.
 	Shown string `json:"shown"`
@@ -116,6 +114,7 @@ func (r ConsentRule) checkTotals(t Totals) error {
 	return t.check()
 }
 
+// evaluateTests applies every test of the rule to the totals, and returns the results and the outcome of the vote.
 func (r ConsentRule) evaluateTests(t Totals) ([]TestResult, Outcome) {
 	groups := t.groups(r.Silent)
 	results := make([]TestResult, len(r.Tests))

@@ -1,9 +1,11 @@
 package rules
 
+// quorumTest returns the test that the participants make up at least r of the whole roll.
 func quorumTest(m Measure, r Ratio) ConsentTest {
 	return ConsentTest{Key: "quorum." + string(m), Measure: m, Part: Participants, Whole: Everybody, Ratio: r}
 }
 
+// consentTest returns the test that the yes votes make up at least r of a group.
 func consentTest(m Measure, of Group, r Ratio) ConsentTest {
 	return ConsentTest{Key: "consent." + string(m), Measure: m, Part: Agreeing, Whole: of, Ratio: r}
 }
@@ -17,6 +19,7 @@ func art278Tests(agree Ratio) []ConsentTest {
 	}
 }
 
+// source278 returns a Source that cites art. 278 of the Civil Code.
 func source278(text string) Source {
 	return Source{Article: "民法典第二百七十八条", Text: text, Tag: TextRead}
 }

@@ -13,6 +13,7 @@ func (r ConsentRule) Plain(c Counting, all Weight) []string {
 	return lines
 }
 
+// describeInNumbers states in Chinese how many heads or how much area one test requires, for a roll of weight all.
 func (r ConsentRule) describeInNumbers(t ConsentTest, c Counting, all Weight) string {
 	amount := func(n int64) string { return t.Measure.formatAmount(n, c) }
 	whole := t.Measure.In(all)

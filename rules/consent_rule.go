@@ -15,7 +15,7 @@ const (
 	Area  Measure = "area"
 )
 
-// In returns the part of w that m measures.
+// In returns the heads or the area of w, whichever m names.
 func (m Measure) In(w Weight) int64 {
 	if m == Area {
 		return w.Area
@@ -52,6 +52,7 @@ func (t ConsentTest) Title(c Counting) string {
 	return t.groupName(t.Part, c) + "／" + t.groupName(t.Whole, c)
 }
 
+// describe states the test's requirement as a Chinese sentence, for the notice.
 func (t ConsentTest) describe(c Counting) string {
 	ratio := "不少于"
 	if t.Ratio.Strict {
@@ -60,6 +61,7 @@ func (t ConsentTest) describe(c Counting) string {
 	return fmt.Sprintf("%s须%s%s的%d/%d。", t.groupName(t.Part, c), ratio, t.groupName(t.Whole, c), t.Ratio.Num, t.Ratio.Den)
 }
 
+// groupName names a numerator or denominator of the test in Chinese: 参与表决的业主人数.
 func (t ConsentTest) groupName(g Group, c Counting) string {
 	who := map[Group]string{Everybody: "全体", Participants: "参与表决的", Agreeing: "同意的"}[g]
 	if t.Measure == Area {
@@ -92,8 +94,7 @@ func (s Silent) Label() string {
 	}[s]
 }
 
-// Warning returns the Chinese sentence to show wherever the mode is in force, or
-// nothing.
+// Warning returns, in Chinese, the warning that SilentFollows is of doubtful validity. It is empty for the other modes.
 func (s Silent) Warning() string {
 	if s != SilentFollows {
 		return ""
@@ -120,7 +121,7 @@ type ConsentRule struct {
 // Admits reports whether votes under r may be counted by c.
 func (r ConsentRule) Admits(c Counting) bool { return slices.Contains(r.Counting, c) }
 
-// WithSilent returns r with that mode of silent votes.
+// WithSilent returns a copy of r that counts voters without a ballot as s says. It refuses an unknown mode.
 func (r ConsentRule) WithSilent(s Silent) (ConsentRule, error) {
 	if s.Label() == "" {
 		return r, newError(CodeConsentSilent, "未表决票的计算方式 %.60q 无效", s)

@@ -43,7 +43,7 @@ func (w Weight) isPossible(c Counting) bool {
 	return w.Area >= w.Heads && (w.Heads > 0 || w.Area == 0)
 }
 
-// groups returns the groups that the tests compare, with the silent votes of mode s.
+// groups returns the weights of the whole roll, the participants and the yes votes, with non-voters counted as s says.
 func (t Totals) groups(s Silent) map[Group]Weight {
 	yes, participants := t.Yes, t.castWeight()
 	switch {

@@ -5,7 +5,7 @@ import "slices"
 // Ballot is one ballot paper: the names marked for each office.
 type Ballot map[Office][]string
 
-// Tally counts ballot papers into a count sheet, without the void votes. The caller adds Issued and SignedIn.
+// Tally counts ballot papers into a count sheet. The names on a void ballot get no votes. The caller adds Issued and SignedIn.
 func (e Election) Tally(ballots []Ballot) CountSheet {
 	s := CountSheet{Returned: int64(len(ballots)), Offices: make([]OfficeCount, len(e.Contests))}
 	for i, c := range e.Contests {
@@ -23,7 +23,8 @@ func (e Election) Tally(ballots []Ballot) CountSheet {
 	return s
 }
 
-// addMarks counts the names that one ballot paper marks for the office.
+// addMarks adds one ballot paper to the office's count: as void if void is set or it marks too many names, as blank if it marks
+// none, and otherwise as one vote for each name.
 func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 	switch {
 	case void || int64(len(names)) > seats:
@@ -43,7 +44,8 @@ func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 	}
 }
 
-// voidsAll reports whether a mistake in one part voids the whole ballot.
+// isWhollyVoid reports whether the local rule voids the whole ballot paper, because it marks too many names for one office or the
+// same name for two.
 func (e Election) voidsAll(b Ballot) bool {
 	for i, c := range e.Contests {
 		if e.Rule.OvermarkVoidsAll && int64(len(uniqueNames(b[c.Office]))) > c.Seats {

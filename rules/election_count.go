@@ -20,7 +20,7 @@ const (
 	NextAnew      ElectionNext = "anew"      // the whole vote again
 	NextRevote    ElectionNext = "revote"    // a re-vote among those in Revote
 	NextSecond    ElectionNext = "second"    // a second ballot (另行选举) for the open seats
-	NextMayRest   ElectionNext = "may_rest"  // the open seats may stay vacant: the committee has its least number
+	NextMayRest   ElectionNext = "may_rest"  // the open seats may stay vacant: the committee has its minimum size
 	NextCompleted ElectionNext = "completed" // every seat is filled
 	NextSuperior  ElectionNext = "superior"  // the superior Party committee decides whether those in Confirm are elected
 )
@@ -35,13 +35,13 @@ type Revote struct {
 // ElectionResult is the result of counting one ballot.
 type ElectionResult struct {
 	State   ElectionState  `json:"state"`
-	Tests   []ElectionTest `json:"tests"` // of the vote as a whole
+	Tests   []ElectionTest `json:"tests"` // the turnout tests
 	Offices []OfficeResult `json:"offices,omitempty"`
 	// Revote must be held before anything else is settled; it is nil when no tie affects the result.
 	Revote *Revote `json:"revote,omitempty"`
 	// Seated is the committee after this ballot, from the highest office down; nobody while a re-vote is due.
 	Seated []Seated `json:"seated,omitempty"`
-	// Left are those of Election.Seated who lose their seat to this ballot: they were elected to a higher office, or a close relative was.
+	// Left lists the members in Election.Seated who lose their seat because they, or a close relative, were elected to a higher office.
 	Left []Seated     `json:"left,omitempty"`
 	Next ElectionNext `json:"next"`
 }
@@ -94,6 +94,7 @@ func (e Election) Count(s CountSheet, revotes ...CountSheet) (ElectionResult, er
 	return e.countByThreshold(elects, s, revotes)
 }
 
+// countByThreshold does the work of Count. elects is the share of the votes that a winner needs.
 func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []CountSheet) (ElectionResult, error) {
 	if err := e.validate(); err != nil {
 		return ElectionResult{}, err
@@ -129,8 +130,8 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 	return r, nil
 }
 
-// Quorate reports whether enough people took part in a first ballot or a pre-selection (预选) that returned so many ballots, and the least
-// number that is enough.
+// Quorate reports whether the number of returned ballots meets the quorum of a first ballot or a pre-selection (预选). It also returns
+// the smallest number that does.
 func (e Election) Quorate(returned int64) (enough bool, least int64) {
 	ratio := e.Mode.quorum().ratio
 	return ratio.OK(returned, e.Voters), ratio.Least(e.Voters)
@@ -156,6 +157,7 @@ func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 	return ElectionValid, tests
 }
 
+// nextStep returns what must follow the valid ballot r: a re-vote, a second ballot, or nothing.
 func (e Election) nextStep(r ElectionResult) ElectionNext {
 	open := int64(0)
 	for _, o := range r.Offices {

@@ -29,6 +29,7 @@ type threshold struct {
 	ratio         Ratio
 }
 
+// evaluate tests whether part of whole reaches the threshold. about names the person whose votes are part; it is empty for turnout.
 func (n threshold) evaluate(about string, part, whole int64) ElectionTest {
 	return ElectionTest{Rule: n.rule, Article: n.article, About: about, Part: part, Whole: whole, Ratio: n.ratio, Pass: n.ratio.OK(part, whole)}
 }

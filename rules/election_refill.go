@@ -9,8 +9,9 @@ import (
 // Short reports whether a contest has too few candidates: there must be more than seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill updates a second or repeated ballot from the current list of candidates. Those who have withdrawn leave it, and the next by
-// votes take their places. A contest that still has too few candidates gets everybody on the list who stands for its office and can still be elected.
+// Refill returns a second or repeated ballot e, updated from list, the election's current candidates. Withdrawn candidates are removed,
+// and the runners-up with the most votes replace them. A contest that still has too few candidates gets all of list's candidates for
+// its office who can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
 	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.areRelatives(p[0], p[1]) }))

@@ -11,6 +11,7 @@ const (
 	BySignedIn TurnoutBasis = "signed_in"
 )
 
+// turnoutOf returns the number on the sheet that counts as the turnout: ballots issued, voters signed in or ballots returned.
 func (b TurnoutBasis) turnoutOf(s CountSheet) int64 {
 	switch b {
 	case ByIssued:

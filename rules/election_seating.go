@@ -59,10 +59,13 @@ func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 	return !c.e.Rule.RetiredKeepPlace || slices.Contains(tied, v)
 }
 
+// hasWoman reports whether a woman has been seated so far, or sits on the committee from before a by-election.
 func (c *seating) hasWoman() bool {
 	return slices.ContainsFunc(c.seated, c.e.isSeatedWoman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.isSeatedWoman(s) })
 }
 
+// decideContest seats the winners of one office and returns its result. While a re-vote is due, the result is not Settled and names
+// only those who are elected for certain.
 func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	o := contest.Office
 	r := OfficeResult{Office: o, Seats: contest.Seats, Need: c.elects.ratio.Least(c.cast), Tests: make([]ElectionTest, len(votes)), Elected: []string{}}
@@ -136,7 +139,8 @@ func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman 
 	return c.breakTies(o, slices.Concat(first, sure), tied, seats)
 }
 
-// breakTies returns sure plus those of tied whom re-votes choose for the remaining seats. ok is false if a re-vote is due.
+// breakTies returns sure plus those of tied who won the remaining seats, consuming the sheets of re-votes. ok is false if a re-vote is
+// still due.
 func (c *seating) breakTies(o Office, sure, tied []Votes, seats int64) (in []Votes, ok bool) {
 	in = slices.Clone(sure)
 	for len(tied) > 0 {

@@ -2,19 +2,19 @@ package rules
 
 import "slices"
 
-// Runners are all who were not elected to an office and can still be, in the order of their votes. The first Wanted of them stand in the
-// second ballot.
+// Runners lists the runners-up for an office who can still be elected, by descending votes. The first Wanted of them are the
+// candidates of the second ballot.
 type Runners struct {
 	Office Office  `json:"office"`
 	Wanted int64   `json:"wanted"`
 	Votes  []Votes `json:"votes,omitempty"`
 }
 
-// SecondBallot returns the second ballot (另行选举) for the seats that a result leaves open: those with the most votes of all who have no
-// seat stand again, by as many more than the seats as before (四川 art. 35). Of equal votes at the end of the list all stand. With no
-// woman on the committee one seat is a contest of its own. ok is false when no seat is open or the result is not settled.
+// SecondBallot returns the second ballot (另行选举) for the seats that result r leaves open. Its candidates are the runners-up with the
+// most votes, and they exceed the seats by the same margin as before (四川 art. 35); all who tie for the last place are included. If the
+// committee has no woman, one seat becomes a contest among women. ok is false if no seat is open or r is not settled.
 //
-// Faults reports where there are too few people left to stand, so that new nominations are needed.
+// Call Faults on the result to learn whether too few candidates remain, so that new nominations are needed.
 func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	if r.State != ElectionValid || r.Revote != nil {
 		return Election{}, false
@@ -63,6 +63,7 @@ func (e Election) runnersUp(r OfficeResult) []Votes {
 	return stand
 }
 
+// officeRank returns 0 for the chair and larger numbers for lower offices.
 func officeRank(o Office) int { return slices.Index(CommitteeOffices(), o) }
 
 // topNames returns the names of the first n of ranked, and of all who are tied with the last of them.

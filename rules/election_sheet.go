@@ -96,6 +96,7 @@ type sheetCheck struct {
 	roll, turnout, marks string
 }
 
+// findFaults returns the numbers on the sheet that are impossible, and those that void the vote.
 func (k sheetCheck) findFaults(s CountSheet) faults {
 	var f faults
 	if !s.isPlausible() {
@@ -129,7 +130,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 	return f
 }
 
-// checkOffice compares the counts of one office with the ballots that were returned.
+// checkOffice adds to f the counts of one office that are impossible with the number of ballots returned.
 func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned int64) {
 	label := c.Office.Label()
 	valid := returned - o.Void // blank ones included
@@ -158,6 +159,7 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 	}
 }
 
+// hasCountsInRange reports whether every number on the sheet is between 0 and maxCount.
 func (s CountSheet) isPlausible() bool {
 	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= maxCount }
 	if !ok(s.SignedIn, s.Issued, s.Returned) {
@@ -176,8 +178,8 @@ func (s CountSheet) isPlausible() bool {
 	return true
 }
 
-// CheckMobileBox compares the sheet of a mobile box (流动票箱) with the number of voters who were announced for it. With more ballots than
-// voters the box is void: leave its sheet out of the sum.
+// CheckMobileBox returns a fault if a mobile ballot box (流动票箱) holds more ballots than voters were announced for it. The box is
+// then void: leave its sheet out of the sum.
 func CheckMobileBox(s CountSheet, voters int64) []Fault {
 	var f faults
 	if s.Returned > voters {

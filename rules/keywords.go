@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// leading and trailing are the words around what an item of a list is about: 协助…工作, 不得要求社区参与…, …指标.
+// These are the filler words before and after the subject of a list item: 协助…工作, 不得要求社区参与…, …指标.
 var (
 	leadingWords = []string{
 		"不得", "禁止", "严禁", "不再", "要求", "安排", "布置", "下达", "组织", "参与", "参加", "承担", "配合", "协助", "协同", "从事", "开展", "进行",
@@ -104,7 +104,7 @@ var targetVerbs = []string{"达到", "达", "须达", "应达", "不低于", "�
 // targetMarkers are the words after a count that make it a target.
 var targetMarkers = append([]string{"指标", "目标", "排名", "通报", "考核", "纳入", "任务"}, targetVerbs...)
 
-// findMeasures returns the measures in a word: 扫码率 in 商户扫码率.
+// findMeasures returns the names of metrics (see measureEnds) that a word contains: 扫码率 in 商户扫码率.
 func findMeasures(word string) []string {
 	var out []string
 	runes := []rune(word)
@@ -117,13 +117,14 @@ func findMeasures(word string) []string {
 	return out
 }
 
-// isMeasure reports whether a word ends as a measure does.
+// isMeasure reports whether a word looks like the name of a metric, such as 下载率: it ends in one of measureEnds.
 func isMeasure(word string) bool {
 	last, _ := utf8.DecodeLastRuneInString(word)
 	return utf8.RuneCountInString(word) >= 3 && strings.ContainsRune(measureEnds, last)
 }
 
-// setsTarget reports whether a text sets a target for a measure under another name: 下载量不低于 500, or 下载 APP 达到 80%, for 下载率.
+// setsTarget reports whether the text in parts demands a numeric target for a metric, possibly under another name: 下载量不低于 500
+// and 下载 APP 达到 80% both do for 下载率.
 func setsTarget(parts []string, measure string) bool {
 	_, size := utf8.DecodeLastRuneInString(measure)
 	return containsFollowedBy(parts, measure[:len(measure)-size], func(rest string) bool {
@@ -170,6 +171,7 @@ func Likeness(a, b string) int {
 	return 200 * shared / (len(own) + len(other))
 }
 
+// distinctiveBigrams returns the character bigrams of a title, without numbers and generalWords.
 func distinctiveBigrams(title string) []string {
 	return slices.DeleteFunc(bigramsOf(splitIntoRuns(title)), func(g string) bool {
 		return slices.Contains(generalWords, g) || strings.TrimFunc(g, unicode.IsDigit) == ""

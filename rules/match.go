@@ -99,6 +99,7 @@ func Of(hits []Hit, kind ItemKind) []Hit {
 	return slices.DeleteFunc(slices.Clone(hits), func(h Hit) bool { return h.Item.Kind != kind })
 }
 
+// matchItem compares one item with a text, given as its runs (parts) and its bigrams (groups), and reports whether it is a hit.
 func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	h := Hit{Item: item}
 	for _, word := range decisiveWords(item) {
@@ -153,8 +154,7 @@ func decisiveWords(item Item) []string {
 	return words
 }
 
-// containsAffirmed reports whether the runs, joined, contain key at least once without a
-// negation directly before it.
+// containsAffirmed reports whether the joined runs of a text contain key at least once without a negation directly before it.
 func containsAffirmed(parts []string, key string) bool {
 	last, _ := utf8.DecodeLastRuneInString(key)
 	return containsFollowedBy(parts, key, func(after string) bool {

@@ -53,6 +53,7 @@ func containsAllTerms(item Item, terms []string) bool {
 	return len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) })
 }
 
+// nearHit returns a near hit if the item's title or keywords share a distinctive phrase or a synonym with the tokens of a text.
 func nearHit(item Item, given []string) (Hit, bool) {
 	own := tokenize(splitIntoRuns(item.Title + " " + strings.Join(item.Keywords, " ")))
 	h := Hit{Item: item, Near: true}
@@ -80,7 +81,8 @@ func nearHit(item Item, given []string) (Hit, bool) {
 	return h, true
 }
 
-// isDistinctive reports whether a shared phrase alone makes two texts near.
+// isDistinctive reports whether a phrase is specific enough that sharing it makes two texts similar: it is neither common nor vague,
+// or it has synonyms.
 func isDistinctive(phrase string) bool {
 	phrase = strings.ToLower(phrase)
 	return !slices.Contains(commonWords, phrase) && !slices.Contains(vagueWords, phrase) ||
@@ -116,6 +118,7 @@ func tokenize(parts []string) []string {
 	return out
 }
 
+// nextToken returns the start of text: a run of non-Chinese characters, the longest known word, or else one character.
 func nextToken(text string) string {
 	isHan := func(r rune) bool { return unicode.Is(unicode.Han, r) }
 	switch end := strings.IndexFunc(text, isHan); {
@@ -135,8 +138,8 @@ func nextToken(text string) string {
 	return token
 }
 
-// sharedPhrases returns the longest token sequences of own that given has too, without those of one character and those that are part
-// of another.
+// sharedPhrases returns the longest token sequences that own and given have in common, joined into phrases. It leaves out single
+// characters, and phrases that another one contains.
 func sharedPhrases(own, given []string) []string {
 	var out []string
 	for i := 0; i < len(own); {

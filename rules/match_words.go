@@ -67,6 +67,7 @@ var vocabulary, longestWord = func() (map[string]bool, int) {
 	return words, longest
 }()
 
+// wordGroups splits each line into its words.
 func wordGroups(lines ...string) [][]string {
 	out := make([][]string, len(lines))
 	for i, line := range lines {

@@ -27,7 +27,7 @@ func (b Body) Known() bool { return b == Residents || b == Households || b == Re
 // Meeting holds the attendance and the votes of a meeting of residents or their representatives.
 type Meeting struct {
 	Body     Body  `json:"body,omitempty"`
-	Eligible int64 `json:"eligible,omitempty"` // who could have come
+	Eligible int64 `json:"eligible,omitempty"` // number of people entitled to attend
 	Present  int64 `json:"present,omitempty"`
 	Yes      int64 `json:"yes,omitempty"`
 }

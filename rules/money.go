@@ -73,7 +73,8 @@ func YuanReadings(typed string) (all []int64) {
 	return slices.Compact(all)
 }
 
-// toFen converts the digits before and after the decimal point. It fails on a fraction of a fen and above the largest amount.
+// toFen converts an amount to fen, given its digits before and after the decimal point and its unit ("", 万 or 亿). ok is false for a
+// fraction of a fen and above maxFen.
 func toFen(whole, decimals, unit string) (fen int64, ok bool) {
 	missing := fenPlaces[unit] - len(decimals)
 	if missing < 0 {
@@ -83,6 +84,7 @@ func toFen(whole, decimals, unit string) (fen int64, ok bool) {
 	return fen, err == nil && fen <= maxFen
 }
 
+// normalizeYuan converts a typed amount to half-width characters and collapses its white space.
 func normalizeYuan(typed string) string {
 	return strings.Join(strings.Fields(strings.Map(toHalfWidth, typed)), " ")
 }
@@ -126,6 +128,7 @@ func CapitalYuan(fen int64) string {
 	return text
 }
 
+// capitalNumber writes n in financial Chinese numerals: 120 → 壹佰贰拾.
 func capitalNumber(n uint64) string {
 	for _, unit := range []struct {
 		size uint64

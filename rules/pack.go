@@ -189,6 +189,7 @@ func parsePack(raw []byte) (Pack, error) {
 	return p, nil
 }
 
+// decodeStrict decodes JSON, and refuses unknown fields and trailing data.
 func decodeStrict(raw []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.DisallowUnknownFields()
@@ -216,7 +217,8 @@ func (f Figure) validate() error {
 	return f.checkValue(f.Value)
 }
 
-// unitRange returns the values that the figure's unit can have. A period can be 0, which means none, only where Least says so.
+// unitRange returns the smallest and largest value of the figure's unit; known is false for an unknown unit. A period may be 0 (no
+// period) only if Least is 0.
 func (f Figure) unitRange() (low, high int64, known bool) {
 	high = maxFigureValue
 	switch f.Unit {

@@ -24,7 +24,7 @@ type Setting struct {
 	Number   string `json:"number"`   // 文号
 }
 
-// DistrictPacks returns the ids of the packs that procedures run on, in the order in which people look for them. The other embedded packs
+// DistrictPacks returns the ids of the packs that procedures use and districts can change, in display order. The other embedded packs
 // are their bases.
 func DistrictPacks() []string {
 	return []string{"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party", "purchase", "grant",
@@ -109,6 +109,7 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	return nil
 }
 
+// boundText formats a lower or upper bound with the figure's unit, for use after Chinese text.
 func (f Figure) boundText(bound int64) string {
 	if bound == 0 {
 		return " 0"
@@ -142,14 +143,14 @@ func (d District) boundSource(f Figure, s Setting, lower bool) string {
 	return ""
 }
 
-// Objection is one reason why a district's choices cannot be put in force. Pack and Key name the figure; they are empty for the province
-// and the level.
+// Objection is a validation error in a district's choices. Pack and Key name the figure; they are empty for an error in the province
+// or the level.
 type Objection struct {
 	Pack, Key  string
 	Code, Text string
 }
 
-// Check returns everything that speaks against the district's choices: a figure that the law fixes or bounds, a setting without its
+// Check validates the district's choices and returns all violations: a setting that the law fixes or bounds, a setting without its
 // document, and figures that contradict each other.
 func (d District) Check() ([]Objection, error) {
 	provinces, err := Provinces()
@@ -206,6 +207,7 @@ func newObjection(pack, key string, err error) Objection {
 
 const maxDocumentLength, maxNumberLength = 100, 40 // characters
 
+// checkDocument refuses a setting whose source document or document number (文号) is missing or malformed. title names the figure.
 func (s Setting) checkDocument(title string) error {
 	document, number := strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
 	switch {

@@ -67,6 +67,7 @@ func loadVersion(id, version string) (Pack, error) {
 	return p, err
 }
 
+// importPack returns d with the values of a pack file: each value that differs from the embedded pack's becomes a setting.
 func (d District) importPack(raw []byte) (District, error) {
 	file, err := parsePack(raw)
 	if err != nil {

@@ -67,7 +67,7 @@ func (p Pack) Range(key string) (least, most int64) {
 	return least, most
 }
 
-// contradictions returns the relations that the pack's figures violate.
+// contradictions returns an Objection for each order or total in figureOrders and figureTotals that the pack's figures violate.
 func (p Pack) contradictions() (found []Objection) {
 	add := func(key, format string, args ...any) {
 		found = append(found, Objection{Pack: p.ID, Key: key, Code: CodeFigureConflict, Text: fmt.Sprintf(format, args...)})

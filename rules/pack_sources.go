@@ -38,7 +38,8 @@ func (s Sources) Note(keys ...string) string {
 	return "（本地依据：" + strings.Join(articles, "；") + "）"
 }
 
-// Annotate adds Note to a refusal of this package that depends on the figures. Other errors are returned as they are.
+// Annotate appends to the text of an *Error the local documents that set the figures with these keys. Other errors are returned as
+// they are.
 func (s Sources) Annotate(err error, keys ...string) error {
 	var own *Error
 	if note := s.Note(keys...); note != "" && errors.As(err, &own) {

@@ -44,7 +44,7 @@ func NewPartyRule(figures map[string]int64) (PartyRule, error) {
 // PartyElection is the election of a Party committee by a meeting of members (党员大会). On its count sheet SignedIn is who came and may vote
 // (实到会), and PartyMember the only office.
 type PartyElection struct {
-	Due        int64     `json:"due"` // who may vote and should attend (应到会), without those whom the meeting has left out
+	Due        int64     `json:"due"` // number of members who may vote and should attend (应到会), less those whom the meeting has left out
 	Seats      int64     `json:"seats"`
 	Candidates []string  `json:"candidates,omitempty"`
 	Rule       PartyRule `json:"rule"`
@@ -57,11 +57,12 @@ type PartyResult struct {
 	State ElectionState `json:"state"`
 	// Exact marks a quorum of exactly four fifths: say so in the minutes, as old rules asked for more.
 	Exact bool           `json:"exact,omitempty"`
-	Tests []ElectionTest `json:"tests"` // of the meeting, then of everybody whom a ballot names
+	Tests []ElectionTest `json:"tests"` // the turnout tests, then the majority tests of each person on the sheet
 	// Elected have a seat, by more than half of the base.
 	Elected []string `json:"elected"`
-	// Confirm have more than half of those present only. Nobody announces them: the superior Party committee says which base counts, and
-	// the votes are counted again by it. With more names than open seats, the last have equal votes.
+	// Confirm lists those with the votes of more than half of those present, but not of those who should attend. They are not announced:
+	// the superior Party committee says which base counts, and the votes are counted again by it. If there are more names than open
+	// seats, the last ones have equal votes.
 	Confirm []string     `json:"confirm,omitempty"`
 	Open    int64        `json:"open"` // seats without anybody elected
 	Revote  *Revote      `json:"revote,omitempty"`
@@ -128,7 +129,8 @@ func (e PartyElection) Check(s CountSheet) []Fault {
 	return e.sheetCheck().findFaults(s)
 }
 
-// Count counts the votes. Results of re-votes are given as to Election.Count.
+// Count computes the result of the election from its count sheet. revotes are the sheets of the re-votes held so far, in order. It
+// refuses an impossible sheet, and a re-vote that is not due.
 func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, error) {
 	if err := e.validate(); err != nil {
 		return PartyResult{}, err
@@ -216,13 +218,14 @@ func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, co
 	return elected, confirm
 }
 
-// FewerSeats tests whether those who vote agree to elect fewer people than planned when too few have passed: half of them are enough (半数以上).
+// FewerSeats tests whether enough electors agree to elect fewer people than planned, after too few candidates won a majority. Half of
+// the electors are enough (半数以上).
 func FewerSeats(agree, electors int64) ElectionTest {
 	return partyFewerSeats.evaluate("", agree, electors)
 }
 
-// BranchDecision judges an ordinary decision of a Party branch, which is no election: half of the members come, and more than half of all
-// members agree, whoever has come.
+// BranchDecision returns the two tests of an ordinary decision of a Party branch: at least half of the due members attend, and more
+// than half of all due members, not only of those present, agree.
 func BranchDecision(due, present, agree int64) (attendance, decision ElectionTest) {
 	return branchAttendance.evaluate("", present, due), branchMajority.evaluate("", agree, due)
 }

@@ -2,7 +2,7 @@ package rules
 
 import "fmt"
 
-// Petition is a proposal that owners have signed together (业主联名提议): those who signed, of all.
+// Petition is a proposal that owners have signed together (业主联名提议). It holds the weight of the signers and of all owners.
 type Petition struct {
 	Signed Weight `json:"signed"`
 	All    Weight `json:"all"`
@@ -16,8 +16,8 @@ type PetitionVerdict struct {
 	Text  string // the figures in Chinese, with what is wanted
 }
 
-// Judge compares both shares with one fifth (业主大会和业主委员会指导规则: 占总人数和专有部分面积 20% 以上), exactly.
-// either: one of the two is enough, as 四川 has it. It refuses impossible numbers with CodePetition.
+// Judge reports whether the signers make up one fifth of the owners and of the area (业主大会和业主委员会指导规则: 占总人数和专有部分面积
+// 20% 以上). If either is set, one of the two is enough, as in 四川. It refuses impossible numbers with CodePetition.
 func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	for _, m := range []struct {
 		name        string
@@ -44,6 +44,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	return v, nil
 }
 
+// describeFifth says in Chinese whether a share has reached 20%.
 func describeFifth(met bool) string {
 	if met {
 		return "达到 20%"

@@ -2,10 +2,10 @@ package rules
 
 import "fmt"
 
-// PurchaseKind is what is bought.
+// PurchaseKind is what is bought: services, goods or works.
 type PurchaseKind string
 
-// The kinds. 政府购买服务 knows services alone; goods and works have limits of their own.
+// The kinds. 政府购买服务 covers only services; goods and works have limits of their own.
 const (
 	Services PurchaseKind = "services"
 	Goods    PurchaseKind = "goods"
@@ -24,7 +24,7 @@ type Channel string
 const (
 	Tender      Channel = "tender"      // 公开招标
 	Talks       Channel = "talks"       // 竞争性磋商: offers are scored
-	Negotiation Channel = "negotiation" // 竞争性谈判: the lowest offer that fits
+	Negotiation Channel = "negotiation" // 竞争性谈判: the lowest compliant offer wins
 	SoleSource  Channel = "sole_source" // 单一来源
 	BelowLimit  Channel = "below_limit" // 限额以下: by the buyer's own rules
 	Grant       Channel = "grant"       // 公益创投: nothing is bought, a project is granted money

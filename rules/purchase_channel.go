@@ -39,7 +39,7 @@ type Bought struct {
 // ChannelChoice lists the procurement methods allowed for a purchase, with the reason.
 type ChannelChoice struct {
 	Limits Limits `json:"limits"`
-	// Total is the budget with that of the same item in the same fiscal year.
+	// Total is the budget plus the budgets of earlier purchases of the same item in the same fiscal year, in fen.
 	Total   int64     `json:"total"`
 	With    []string  `json:"with,omitempty"` // the numbers of those purchases
 	Open    []Channel `json:"open"`           // the first is the usual one
@@ -115,10 +115,10 @@ func (c ChannelChoice) Check(wanted Channel) error {
 	return newError(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
 }
 
-// NamesApproval reports whether a text can be the number of finance's approval. An empty one, or a word such as 无, claims none.
+// NamesApproval reports whether a text can be the document number of the finance department's approval: it contains a digit.
 func NamesApproval(number string) bool { return strings.ContainsFunc(number, unicode.IsDigit) }
 
-// CheckApproval refuses a text that cannot be the number of finance's approval, such as 无. An empty one claims no approval.
+// CheckApproval refuses a text, such as 无, that is neither empty nor the document number of the finance department's approval.
 func CheckApproval(number string) error {
 	if strings.TrimSpace(number) != "" && !NamesApproval(number) {
 		return newError(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
@@ -126,6 +126,7 @@ func CheckApproval(number string) error {
 	return nil
 }
 
+// check refuses a purchase that is not of services, or whose item, day or budget is missing or invalid.
 func (p Purchase) check() error {
 	if p.Kind != Services {
 		return newError(CodePurchaseKind, "政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
@@ -139,8 +140,8 @@ func (p Purchase) check() error {
 	return CheckMoney("采购预算", p.Budget)
 }
 
-// countsWith reports whether b and p count as one purchase. One that was tendered, or approved by the finance department, does
-// not.
+// countsWith reports whether the earlier purchase b is added to p under the rule against splitting: it has the same item and fiscal
+// year, and was neither tendered nor approved by the finance department.
 func (b Bought) countsWith(p Purchase) bool {
 	year, err := fiscalYear(b.Day)
 	now, _ := fiscalYear(p.Day)
@@ -166,8 +167,9 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	return Reserve{Least: least, Small: atLeastPercent(r.ReserveSmall).Least(least)}
 }
 
-// CheckReserve refuses a purchase that sets aside too little for small and medium firms. why names the reason for which one stays open to all, such
-// as a policy that gives it to social organisations first (政府采购促进中小企业发展管理办法 art. 6).
+// CheckReserve refuses a purchase that sets aside too little: kept for small and medium firms, of which small is for small and micro
+// firms. A reason in why exempts the purchase, such as a policy that favours social organisations (政府采购促进中小企业发展管理办法
+// art. 6).
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
 	if kept < 0 || small < 0 || small > kept || kept > budget {
@@ -182,7 +184,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 	return newError(CodeReserve, "至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）", Yuan(want.Least), Yuan(want.Small), lawSmall)
 }
 
-// CheckReserved refuses to go on with a purchase for small and medium firms alone (专门面向中小企业) when fewer than three of them qualify.
+// CheckReserved refuses a purchase reserved for small and medium firms (专门面向中小企业) if n, the number that qualify, is below three.
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
 		return newError(CodeSuppliers, "专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）", n, r.Suppliers, lawSmall)
@@ -190,8 +192,8 @@ func (r PurchaseRule) CheckReserved(n int64) error {
 	return nil
 }
 
-// CheckSuppliers refuses to go on with too few qualified suppliers. Talks about a service for the public go on with two, and so do negotiations that
-// the finance department has approved after a tender with two bidders (leftOver).
+// CheckSuppliers refuses a purchase if n qualified suppliers are too few for its procurement method. Two are enough for Talks about a
+// public service, and for a Negotiation that the finance department has approved after a tender with two bidders (leftOver).
 func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	least, article := r.Suppliers, lawProcurement+"第三十六条、"+lawTenders+"第四十三条"
 	switch c {

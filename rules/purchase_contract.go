@@ -12,6 +12,7 @@ func (r PurchaseRule) CheckPerformanceBond(bond, price int64) error {
 	return checkBond(r.PerformanceBond, bond, price, "履约保证金", "合同金额", lawProcureRule+"第四十八条")
 }
 
+// checkBond refuses a deposit that is negative or above most percent of whole. name and of are the Chinese names of both amounts.
 func checkBond(most, bond, whole int64, name, of, article string) error {
 	if err := CheckMoney(of, whole); err != nil {
 		return err
@@ -22,7 +23,8 @@ func checkBond(most, bond, whole int64, name, of, article string) error {
 	return nil
 }
 
-// CheckSupplement refuses a contract on more of the same (补充合同) that, with the earlier ones, costs more than 10 % of the first contract.
+// CheckSupplement refuses a supplementary contract (补充合同) if its amount, more, and that of the earlier supplements together exceed
+// 10 % of the original contract's price. All amounts are in fen.
 func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 	if err := CheckMoney("原合同金额", price); err != nil {
 		return err
@@ -43,14 +45,14 @@ func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 type Term struct {
 	From  string `json:"from"`  // the first day, 2006-01-02
 	Until string `json:"until"` // the last day
-	// A contract of up to three years needs all four.
+	// A contract of more than one year must meet all four conditions.
 	Fixed      bool `json:"fixed"`      // 内容相对固定
 	Continuous bool `json:"continuous"` // 连续性强
 	Funded     bool `json:"funded"`     // 经费来源稳定
 	Stable     bool `json:"stable"`     // 价格变化幅度小
 }
 
-// CheckTerm refuses a contract that runs for more than a year, or under the four conditions for more than three.
+// CheckTerm refuses a contract that runs for more than a year, or for more than three years if t meets all four conditions.
 func (r PurchaseRule) CheckTerm(t Term) error {
 	from, err := time.Parse(time.DateOnly, t.From)
 	until, err2 := time.Parse(time.DateOnly, t.Until)

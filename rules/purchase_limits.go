@@ -26,7 +26,7 @@ type Limits struct {
 	Source    Source       `json:"source"`
 }
 
-// PurchaseLimits returns all limits that are known.
+// PurchaseLimits returns the embedded table of procurement thresholds, for all provinces, budget levels and kinds.
 func PurchaseLimits() ([]Limits, error) {
 	raw, err := data.ReadFile("data/limits/purchase.json")
 	if err != nil {

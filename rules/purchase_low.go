@@ -13,12 +13,12 @@ type LowRates struct {
 	Ceiling int64 `json:"ceiling"` // of the ceiling; without one, of the budget
 }
 
-// LowRates returns the rates that hold when the document says nothing.
+// LowRates returns the default thresholds for abnormally low offers, which apply unless the purchase document raises them.
 func (r PurchaseRule) LowRates() LowRates {
 	return LowRates{Average: r.LowAverage, Next: r.LowNext, Ceiling: r.LowCeiling}
 }
 
-// CheckLowRates refuses rates below those of the rule, or raised too far.
+// CheckLowRates refuses a threshold for abnormally low offers that is below its default or above LowRaisedMost.
 func (r PurchaseRule) CheckLowRates(l LowRates) error {
 	for _, rate := range []struct{ is, least int64 }{{l.Average, r.LowAverage}, {l.Next, r.LowNext}, {l.Ceiling, r.LowCeiling}} {
 		if rate.is < rate.least || rate.is > r.LowRaisedMost {
@@ -28,7 +28,8 @@ func (r PurchaseRule) CheckLowRates(l LowRates) error {
 	return nil
 }
 
-// LowOffer is an offer that must be explained. It is not rejected.
+// LowOffer is an abnormally low offer, which the bidder must explain; it is not rejected yet. Average, Next and Ceiling say which of
+// the LowRates it falls below.
 type LowOffer struct {
 	Bidder  string `json:"bidder"`
 	Average bool   `json:"average"`
@@ -38,9 +39,9 @@ type LowOffer struct {
 	Text    string `json:"text"`            // what it asks of the bidder, in Chinese
 }
 
-// Review returns the offers that must be explained before anybody is scored. It takes them as made, without any deduction; 低于 excludes the
-// threshold itself. ceiling is the highest price, or the budget, in fen. doubts are offers that the committee thinks too low for good work, with
-// its reason.
+// Review returns the abnormally low offers, which must be explained before scoring. It compares prices without any deduction, and a
+// price exactly at a threshold is not low (低于). ceiling is the highest valid price, or the budget, in fen. doubts holds, by bidder,
+// the committee's own reason to think a price too low for good work.
 func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string) ([]LowOffer, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err
@@ -100,8 +101,8 @@ type LowAnswer struct {
 	Reason string `json:"reason"` // of the committee; compulsory
 }
 
-// CloseReview returns the offers that remain. It refuses to go on while a low offer has not been heard, and to strike out one that was not
-// under review.
+// CloseReview returns the offers without the low ones whose price was not justified. It refuses if an offer in found has no answer,
+// and if an answer lacks a reason or concerns an offer that was not under review.
 func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer, error) {
 	invalid := map[string]bool{}
 	for i, a := range answers {

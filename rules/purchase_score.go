@@ -20,7 +20,7 @@ type Offer struct {
 // Scored is the result of one bidder. Exact numbers are fractions such as 432/25; shown ones are rounded half up to two decimals.
 type Scored struct {
 	Offer
-	Rank       int    `json:"rank"`      // equal ones have the same
+	Rank       int    `json:"rank"`      // tied bidders have the same rank
 	Evaluated  string `json:"evaluated"` // the price that is scored, in fen
 	Price      string `json:"price"`
 	PriceShown string `json:"price_shown"`
@@ -87,10 +87,11 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 	return ranked, nil
 }
 
+// formatExactAndRounded formats r as an exact fraction, and with two decimals.
 func exactAndShown(r *big.Rat) (exact, shown string) { return r.RatString(), r.FloatString(2) }
 
-// Tied returns the bidders that share a rank with others, rank by rank. Who of them is first, the purchase document says; if it does not, the
-// lot decides (令87 art. 68).
+// Tied returns the groups of bidders that share a rank. The purchase document says how to order them; if it does not, lots are drawn
+// (令87 art. 68).
 func Tied(ranked []Scored) [][]string {
 	var all [][]string
 	for i := 0; i < len(ranked); {
@@ -106,8 +107,8 @@ func Tied(ranked []Scored) [][]string {
 	return all
 }
 
-// Settle puts bidders of equal rank in the order that the document or the lot has given them. It refuses an order that does not name exactly
-// the bidders of one rank.
+// Settle breaks a tie: it returns a copy of ranked in which the tied bidders have consecutive ranks in the given order. It refuses an
+// order that does not name exactly the bidders of one rank.
 func Settle(ranked []Scored, order []string) ([]Scored, error) {
 	for _, tied := range Tied(ranked) {
 		if !slices.Equal(slices.Sorted(slices.Values(tied)), slices.Sorted(slices.Values(order))) {

@@ -31,7 +31,7 @@ type Scoring struct {
 	Rounded bool `json:"rounded,omitempty"`
 }
 
-// CheckScoring refuses a document whose weights do not add up to 100 points, or that the law does not allow.
+// CheckScoring refuses a scoring method whose weights do not add up to 100 points, or whose price weight or deduction is unlawful.
 func (r PurchaseRule) CheckScoring(s Scoring) error {
 	sum, err := s.sumWeights("（" + lawTenders + "第五十五条）")
 	if err != nil {
@@ -54,7 +54,8 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	return r.CheckDeduction(s)
 }
 
-// CheckDeduction refuses a deduction from the price of small and micro firms that the law does not allow, also where nobody gives points.
+// CheckDeduction refuses an unlawful price deduction for small and micro firms or consortia. It also applies to procurement methods
+// without scoring.
 func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	switch {
 	case s.Reserved && (s.Deduction != 0 || s.ConsortiumDeduction != 0):
@@ -140,6 +141,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 	return f
 }
 
+// checkMarks adds a fault to f if a mark on the sheet is out of range or its total is wrong. again is the article to cite.
 func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	sum := int64(0)
 	for i, mark := range sheet.Marks {
@@ -155,6 +157,7 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	}
 }
 
+// checkObjectiveMarks adds a fault to f where experts gave one bidder different marks for an objective criterion.
 func (s Scoring) checkObjective(f *faults, sheets []ScoreSheet, again string) {
 	for i, c := range s.Criteria {
 		given := map[string]int64{}

@@ -16,13 +16,13 @@ type Recall struct {
 // RecallResult is the result of a recall vote.
 type RecallResult struct {
 	State ElectionState  `json:"state"`
-	Tests []ElectionTest `json:"tests"` // of the vote as a whole, then one for each member
+	Tests []ElectionTest `json:"tests"` // the turnout tests, then one test for each member
 	// Recalled are those for whose recall more than half of those who took part have voted.
 	Recalled []string `json:"recalled"`
 }
 
-// Ballot returns the recall as an Election, for counting on paper: those to be recalled take the place of candidates. Election.Check and
-// Election.Count recognise such a ballot.
+// Ballot returns the recall as an Election whose candidates are the members to be recalled, so that it can use the same count sheets.
+// Election.Check and Election.Count recognise such a ballot.
 func (r Recall) Ballot() Election {
 	return Election{Mode: r.Mode, Voters: r.Voters, Rule: r.Rule, Contests: []Contest{{Office: Recalled, Seats: int64(len(r.Members)), Candidates: r.Members}}}
 }

@@ -97,6 +97,7 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	who.door = b.channel == "door"
 }
 
+// addClosingLeaf records the ledger's closing leaf. It reports a second one, and a number of ballots that differs from the ledger's.
 func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	if v.closing != nil {
 		v.fail(closeOnce, "第 %d 号又是截止记录", index)
@@ -139,6 +140,8 @@ func (v *recount) checkRoll() {
 	}
 }
 
+// checkClosingLeaf checks the ledger's size, and compares the closing leaf's time and totals with the header and the recount. If the
+// export does not list who signed without voting, it takes that total from the closing leaf.
 func (v *recount) checkClosingLeaf() {
 	v.begin(closeOnce, ledgerSize)
 	if size := int64(len(v.leaves)); size != v.head.Leaves {

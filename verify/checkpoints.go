@@ -123,7 +123,7 @@ func (v *recount) checkPace(from int64, p checkpoint, name string) {
 	}
 }
 
-// checkRoots computes the root at every stated size in one pass over the ledger.
+// checkRoots compares the Merkle root of each checkpoint, and that of the published result, with the ledger's, in one pass over it.
 func (v *recount) checkRoots(all []namedCheckpoint) {
 	slices.SortStableFunc(all, func(a, b namedCheckpoint) int { return cmp.Compare(a.size, b.size) })
 	var tree frontier
@@ -168,7 +168,7 @@ func (f *frontier) add(leaf tlog.Hash) {
 
 func (f *frontier) root() tlog.Hash {
 	if f.size == 0 {
-		empty, _ := tlog.TreeHash(0, nil) // the digest of nothing; it reads no hash
+		empty, _ := tlog.TreeHash(0, nil) // the empty tree's hash needs no reader
 		return empty
 	}
 	root := f.hashes[len(f.hashes)-1]
@@ -217,6 +217,7 @@ func isCanonicalSeal(line []byte, signed string) bool {
 	return enc.Encode(map[string]string{"seal": signed}) == nil && bytes.Equal(exact.Bytes(), line)
 }
 
+// runFinalChecks runs the checks that need the whole export to have been read.
 func (v *recount) runFinalChecks() {
 	if isSealed(v.head.Format) {
 		v.checkSealedSums()

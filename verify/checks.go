@@ -191,6 +191,7 @@ func (c *checks) skip(code, why string) { c.at[code].Detail = why }
 func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }
 func (c *checks) warn(code, format string, args ...any) { c.addFinding(code, Warned, format, args) }
 
+// addFinding counts a finding of a check. The first finding sets the check's state and detail.
 func (c *checks) addFinding(code string, s State, format string, args []any) {
 	check := c.at[code]
 	if check.Found == 0 {

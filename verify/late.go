@@ -8,7 +8,7 @@ import "time"
 
 func (h header) isMarkedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
 
-// inWindow reports whether a ballot's time and channel agree with the window and with its mark.
+// inWindow reports whether a ballot was cast within the voting window or, if it is marked as late, was entered offline after the close.
 func (h header) inWindow(index int64, at time.Time, channel string) bool {
 	if h.isMarkedLate(index) {
 		return channel != "web" && !at.Before(h.Closes)

@@ -33,6 +33,7 @@ type fieldReader struct {
 	bad  bool
 }
 
+// readText consumes the next line and returns its value. If the line has another name, it marks the reader as bad.
 func (f *fieldReader) text(name string) string {
 	current, rest, found := strings.Cut(f.rest, "\n")
 	value, named := strings.CutPrefix(current, name+" ")
@@ -69,6 +70,7 @@ func (f *fieldReader) weight(name string) Weight {
 	return Weight{f.parseNumber(heads), f.parseNumber(area)}
 }
 
+// isComplete reports whether every field was valid and no text remains.
 func (f *fieldReader) isComplete() bool { return !f.bad && f.rest == "" }
 
 // parseLeaf parses a leaf as a ballot or a closing leaf; both results are nil if it is neither. The leaves of a sealed vote have

@@ -30,6 +30,7 @@ const sealedSize = 32 + 3*2*32
 // curve holds the points value·J of the three choices.
 type curve struct{ yes, no, abstain *edwards25519.Point }
 
+// newCurve derives the generator J by hashing, and returns the points of the three choices.
 func newCurve() curve {
 	base := (*edwards25519.Point)(nil)
 	for i := 0; base == nil; i++ {
@@ -143,6 +144,7 @@ type sealedVote struct {
 	lists   *listsLine
 }
 
+// addListedVoter adds one line of a sealed export's voter list to the roll. It reports a malformed or duplicate commitment.
 func (v *recount) addListedVoter(l listedLine) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
@@ -169,6 +171,7 @@ func (v *recount) addListedVoter(l listedLine) {
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
 
+// addListedBallot counts one line of a sealed export's ballot list. It reports a number out of order and an invalid choice.
 func (v *recount) addListedBallot(l listedBallot) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "ballot\t%s\t%s\n", l.Number, l.Choice)
@@ -276,7 +279,7 @@ func (c curve) findInvalidProof(number string, choices [][]byte) int {
 	return first
 }
 
-// checkLists compares the two lists with what was signed at the close.
+// checkLists compares the voter list and the ballot list with their published totals and with the fingerprint in the closing leaf.
 func (v *recount) checkLists() {
 	v.begin(rollTotal, listClosed, listOrder)
 	if published := v.head.Roll; published.All != v.totals.All || published.Voters != int64(len(v.roll)) {

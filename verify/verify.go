@@ -104,6 +104,7 @@ type recount struct {
 
 	voters map[[10]byte]int32 // pseudonym: place in roll
 	roll   []voter
+	// listsHash is the running fingerprint of the masked roll, or of the two lists of a sealed export.
 	mask   hash.Hash
 	masked *maskedLine
 	sealed sealedVote
@@ -131,6 +132,7 @@ type voter struct {
 	signed bool
 }
 
+// readExport reads all lines of the export into the recount. Malformed lines become findings; only a failed read is an error.
 func (v *recount) readExport(r io.Reader) error {
 	in := newLines(r)
 	v.file = in
@@ -259,6 +261,7 @@ func (v *recount) chooseKey() {
 	v.verifier = verifier
 }
 
+// checkRule checks that the header's rule is well formed and admits the vote's unit of counting.
 func (v *recount) checkRule() {
 	v.begin(ruleTests, ruleCounting)
 	rule := v.head.Rule

@@ -8,13 +8,13 @@ import "slices"
 
 const notPublic = "各选项的面积不公开，这一项只有凭完整的表决数据才能核验（组织单位、街道、监票人和审计可以下载）"
 
-// isWithheld reports whether the export lacks the figure of a test.
+// isWithheld reports whether t tests the agreeing area and the export does not publish that area.
 func (h header) isWithheld(t test) bool {
 	return h.AreasWithheld && t.Measure == "area" && t.Part == "yes"
 }
 
-// judgeWithheld recomputes every test but those of the agreeing area, for which it takes the stated outcome unless no set of as many voters
-// could give it.
+// judgeWithheld returns the test results and the outcome of a vote whose export lacks the area of each choice. A test of the agreeing
+// area takes the published result, unless that is impossible with the number of yes votes. All other tests are recomputed.
 func (v *recount) judgeWithheld() ([]testResult, string) {
 	h := v.head
 	areas := slices.Sorted(slices.Values(v.sealed.areas))
@@ -53,7 +53,7 @@ func (v *recount) judgeWithheld() ([]testResult, string) {
 	return tests, verdict
 }
 
-// skipWithheld marks the checks that found nothing wrong but rest on areas that the export lacks.
+// skipWithheld changes from Passed to Skipped the checks that depend on areas which the export lacks.
 func (v *recount) skipWithheld() {
 	h := v.head
 	unchecked := map[string]string{}

@@ -61,7 +61,8 @@ type Field struct {
 	Text  string              `json:"text"`
 }
 
-// Call implements activities.Caller.
+// Call posts a case's call, with the form fields that it lists, to the district's external system. A missing or disabled connection and
+// a failed request are a *record.CallFailure. It implements activities.Caller.
 func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
 	all, err := c.reader.Connections(ctx, call.District)
 	if err != nil {
@@ -124,6 +125,7 @@ func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]F
 	return fields, nil
 }
 
+// unitNames returns the names, joined by 、, of the units whose codes a form value holds.
 func (c *Caller) unitNames(ctx context.Context, value json.RawMessage) (string, error) {
 	codes := []string{""}
 	if json.Unmarshal(value, &codes[0]) != nil && json.Unmarshal(value, &codes) != nil {

@@ -85,7 +85,8 @@ func (s *Server) Credential() string { return s.tls.credential }
 // TLS returns the configuration with which a client is admitted.
 func (s *Server) TLS() *tls.Config { return s.tls.config.Clone() }
 
-// writeCredential makes CredentialFile anew: one that a killed process left may have other permissions by now.
+// writeCredential writes the engine's address and credential to CredentialFile, for the owner only. It removes the file first, because
+// one left by a killed process may have other permissions by now.
 func (s *Server) writeCredential() error {
 	if err := s.removeCredential(); err != nil {
 		return err

@@ -43,6 +43,7 @@ type build struct {
 	version    string   // of the engine, as in "1.32.1"
 }
 
+// currentBuild returns the engine version and the SQLite schema that are compiled into this binary.
 func currentBuild() (build, error) {
 	sum := sha256.New()
 	b := build{version: headers.ServerVersion}
@@ -132,8 +133,8 @@ func (d dataFile) create(ctx context.Context) error {
 	return nil
 }
 
-// buildFresh writes the schema and the stamp into the temporary file, lets fill add to it, and fsyncs it. Until then
-// it has no journal and no fsync, because a partial file is discarded.
+// buildFresh creates the temporary file with the schema and the stamp, and lets fill, if not nil, add to it. It uses no journal and no
+// fsync, because a partial file is discarded; publishFresh syncs it.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
 	file, err := os.OpenFile(d.freshPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
@@ -185,6 +186,7 @@ func (d dataFile) publishFresh() error {
 
 type stamp struct{ hash, version string }
 
+// readStamp returns the schema hash and engine version stored in the data file. A file without them is refused with CodeForeign.
 func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
@@ -210,6 +212,7 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	return s, nil
 }
 
+// writeVersion stores this build's engine version in the data file's stamp.
 func (d dataFile) writeVersion(ctx context.Context) error {
 	db, err := openSQLite(d.path(), "mode=rw", "synchronous=full")
 	if err == nil {

@@ -83,7 +83,7 @@ func (s *Server) Stop() error { return s.stop() }
 // Every error has an *Error in its chain.
 func Start(ctx context.Context, o Options) (*Server, error) { return start(ctx, o, pickPorts) }
 
-// start is Start with the source of ports, which a test replaces.
+// start locks the data folder and starts the engine. pick supplies the ports; tests replace it.
 func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error)) (*Server, error) {
 	o, port, err := o.withDefaults()
 	if err != nil {
@@ -134,6 +134,7 @@ func (o Options) withDefaults() (Options, int, error) {
 	return o, int(port), nil
 }
 
+// namespaces returns the retention of each namespace that the engine must have.
 func (o Options) namespaces() map[string]time.Duration {
 	all := map[string]time.Duration{}
 	maps.Copy(all, o.Beside)
@@ -207,8 +208,8 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	return s, nil
 }
 
-// launch builds and starts the engine. Between finding a free port and binding it another program may take it, so
-// a taken port is answered with other ports, unless the caller asked for that very port.
+// launch builds the engine on free ports and starts it. Another program may take a port before it is bound, so launch tries new ports up
+// to portTries times. A non-zero port is the frontend's, and is not replaced.
 func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error {
 	for try := 1; ; try++ {
 		ports, err := pick(len(temporal.DefaultServices), port)
@@ -248,6 +249,8 @@ func buildEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []
 	return newEngine(store, dynamic, ports, secured, logger)
 }
 
+// shutdown stops the engine, removes its credential file, checkpoints its data file and unlocks the folder. If the engine does not stop
+// within s.limit, the folder stays locked.
 func (s *Server) shutdown() error {
 	s.logger.stopping.Store(true)
 	done := make(chan error, 1)

@@ -55,7 +55,7 @@ func (l engineLogger) With(tags ...tag.Tag) log.Logger {
 	return l
 }
 
-// Debug and Info are dropped: a quiet engine writes hundreds of such lines a minute.
+// Debug does nothing: a quiet engine writes hundreds of debug and info lines a minute.
 func (l engineLogger) Debug(string, ...tag.Tag) {}
 
 // Info does nothing, see Debug.

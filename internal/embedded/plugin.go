@@ -36,6 +36,8 @@ func (plugin) GetVisibilityQueryConverter() sqlplugin.VisibilityQueryConverter {
 	return c
 }
 
+// CreateDB opens the engine's database through its SQLite plugin, and adds cached statements, shared fsyncs and, for the main database,
+// the indexed timer query.
 func (plugin) CreateDB(
 	kind sqlplugin.DbKind, cfg *config.SQL, r resolver.ServiceResolver, l log.Logger, m metrics.Handler,
 ) (sqlplugin.GenericDB, error) {

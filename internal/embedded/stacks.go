@@ -18,6 +18,7 @@ func init() { encoding.RegisterCodecV2(stackGrowingCodec{encoding.GetCodecV2(grp
 // to reuse server goroutines.
 type stackGrowingCodec struct{ encoding.CodecV2 }
 
+// Unmarshal decodes a message, and first grows the goroutine's stack if the message is a request.
 func (r stackGrowingCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	if m, is := v.(proto.Message); is && strings.HasSuffix(string(proto.MessageName(m)), "Request") {
 		growStack()
@@ -25,7 +26,7 @@ func (r stackGrowingCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	return r.CodecV2.Unmarshal(data, v)
 }
 
-// growStack leaves a stack of 64 KiB.
+// growStack makes the runtime grow the calling goroutine's stack to 64 KiB.
 //
 //go:noinline
 func growStack() {

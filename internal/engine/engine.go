@@ -67,6 +67,7 @@ func hasErrorType(err error, kind string) bool {
 // nextRunDelay is how long a command waits for the next run of a workflow that has handed it back.
 const nextRunDelay = 50 * time.Millisecond
 
+// sendOnce makes one attempt of Send: it delivers the command, waits for the reply and appends the reply's events to the event log.
 func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	var r procedure.Reply
 	err := e.limiter.do(ctx, c.Case, func() error {
@@ -90,6 +91,7 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 	return r.Receipt, nil
 }
 
+// deliver sends a command as a Temporal Update. For a filing it starts the workflow in the same call.
 func (e *Engine) deliver(ctx context.Context, c record.Command) (client.WorkflowUpdateHandle, error) {
 	update := client.UpdateWorkflowOptions{
 		WorkflowID: procedure.WorkflowID(c.Case), UpdateID: c.ID, UpdateName: procedure.ActUpdate,

@@ -139,6 +139,7 @@ func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside
 	return in, true, nil
 }
 
+// lastFailure returns the message of a run's latest failed workflow task, or "".
 func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, error) {
 	e, err := m.lastEvent(ctx, id, run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED)
 	if err != nil || e == nil {
@@ -147,7 +148,7 @@ func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, er
 	return m.messageOf(e.GetWorkflowTaskFailedEventAttributes().GetFailure()), nil
 }
 
-// messageOf returns the text of a failure, which is encrypted where payloads are.
+// messageOf returns the message of a failure, decrypting it if necessary.
 func (m *Inspector) messageOf(f *failurepb.Failure) string {
 	if f.GetEncodedAttributes() != nil {
 		converter.DecodeCommonFailureAttributes(m.data, f)
@@ -200,6 +201,7 @@ func (m *Inspector) Hold(ctx context.Context, number string, by record.RepairReq
 	})
 }
 
+// eachPending calls f for each pending activity of a case. It refuses a case that has none.
 func (m *Inspector) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
 	in, ok, err := m.Inside(ctx, number)
 	if err != nil {

@@ -33,6 +33,7 @@ func (l *caseLimiter) do(ctx context.Context, number string, f func() error) err
 	return f()
 }
 
+// addSender counts one more sender for a case, and returns the case's semaphore. It does not take a slot.
 func (l *caseLimiter) join(number string) *caseSlots {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -46,6 +47,7 @@ func (l *caseLimiter) join(number string) *caseSlots {
 	return l.cases[number]
 }
 
+// removeSender undoes addSender, and drops the semaphore when the case has no sender left.
 func (l *caseLimiter) leave(number string, slots *caseSlots) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

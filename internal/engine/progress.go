@@ -30,8 +30,9 @@ const (
 	wholePage    = 256
 )
 
-// Progress looks for an event of a case in the history of its workflow, from the end. It needs no worker: events leave a workflow only in
-// the reply to an update or as the input of the activity Record. With whole it reads on to the start, to find any damage.
+// Progress reports whether a workflow's history has reached the case event seq, and whether the history is damaged. It reads from the
+// end and stops at that event; with whole it reads on to the start. It needs no worker, because events leave a workflow only in the reply
+// to an update or as the input of the activity Record.
 // A payload that cannot be decoded is damage too: a program starts only with every key that has not been given up or retired.
 func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have

@@ -40,7 +40,7 @@ var laneKinds = []struct {
 	kind enumspb.TaskQueueType
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
-// Lanes returns the statistics of a task queue: workflow tasks first, then activity tasks.
+// QueueStats returns the backlog, rates and pollers of a task queue: first for its workflow tasks, then for its activity tasks.
 func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {

@@ -18,8 +18,8 @@ const stoppedForRebuild = "按记录重建，随即由新的一次运行接着�
 // RebuildLimit is how long a case may be without a run after StopForRebuild. Commands wait meanwhile; afterwards the case counts as lost.
 const RebuildLimit = 3 * time.Minute
 
-// StopForRebuild terminates the run of a case, and returns the events after head that have left it. The caller must record them
-// before it reads the record: their senders may do so at any later time.
+// StopForRebuild terminates the workflow run of a case, and returns the events after head that the run has emitted. The caller must
+// append them to the event log before reading it, because the processes that received them may do so at any later time.
 func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
 	id := procedure.WorkflowID(number)
 	by.Reason = stoppedForRebuild
@@ -71,7 +71,7 @@ func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 	return record.ErrEngineLost()
 }
 
-// isBeingRebuilt reports whether a case, whose run a command has not found, has a new one or is about to.
+// isBeingRebuilt reports whether a case has a running workflow again, or was stopped by StopForRebuild less than RebuildLimit ago.
 func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error) {
 	id := procedure.WorkflowID(number)
 	described, err := e.client.DescribeWorkflowExecution(ctx, id, "")

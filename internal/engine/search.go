@@ -45,6 +45,7 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 	return nil
 }
 
+// searchAttributes returns the search attributes with which a case's workflow starts: the filing unit, or none if search is disabled.
 func (e *Engine) searchAttributes(f procedure.Filing) temporal.SearchAttributes {
 	if !e.searchEnabled {
 		return temporal.SearchAttributes{}

@@ -151,6 +151,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	return b, nil
 }
 
+// describeRestore returns the feed event which says that the database was restored from a backup.
 func describeRestore(r record.Restore) FeedEvent {
 	e := FeedEvent{ID: fmt.Sprintf("restored_%d", r.Position), Type: record.Restored, Timestamp: r.At, position: r.Position}
 	if !r.KeptUntil.IsZero() {
@@ -159,6 +160,7 @@ func describeRestore(r record.Restore) FeedEvent {
 	return e
 }
 
+// describeChange reads the case event behind a change, and returns it as a feed event for the user reader.
 func describeChange(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
 	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
 	if err != nil {

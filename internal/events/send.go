@@ -80,6 +80,7 @@ func explainRequestError(err error) string {
 	return cmp.Or(string(netfault.Of(err)), "连接不成功，或者对方的回答不是 HTTP")
 }
 
+// checkStatus returns nil for a 2xx status, and otherwise an error in Chinese for the delivery log.
 func checkStatus(status int) error {
 	switch {
 	case status/100 == 2:

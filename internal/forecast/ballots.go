@@ -45,7 +45,7 @@ func (p *simulation) countRefusal() string {
 	return ""
 }
 
-// countTasks returns the tasks of 计票 and 监票, in order.
+// countAndWitnessTasks returns the tasks that the events opened in the stages count (计票) and witness (监票), in order.
 func (p *simulation) countTasks(events []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range events {
 		if e.Type != procedure.TaskOpened {

@@ -121,6 +121,7 @@ func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	return env.GetWorkflowError()
 }
 
+// run replays the case's past, simulates its future, and returns the forecast.
 func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
 	if err := p.replayPast(ctx); err != nil {
 		return procedure.Forecast{}, err
@@ -135,6 +136,7 @@ func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
 	return p.result(), p.timeline.err
 }
 
+// result builds the forecast from the timeline: the steps, the assumptions, and a sentence on when the case ends.
 func (p *simulation) result() procedure.Forecast {
 	f := procedure.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
 	switch o := p.timeline.outcome; {
@@ -159,6 +161,7 @@ func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
+// sendCommand runs a command on the simulated workflow at the current case time, and adds the resulting events to the timeline.
 func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()

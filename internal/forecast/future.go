@@ -93,7 +93,8 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask sends the first answer that moves the case forward. When the same question comes again, it sends the next such answer.
+// answerTask sends a task the first forward answer that given does not yet list for the same question. It skips an optional task, and
+// sets p.dependsOn, which ends the simulation, if no answer can be assumed or the workflow refuses it.
 func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""
@@ -138,6 +139,7 @@ func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string]
 	return nil
 }
 
+// mergeFacts returns the JSON object facts with the members in changes replaced or added.
 func mergeFacts(facts json.RawMessage, changes map[string]any) (json.RawMessage, error) {
 	var old map[string]json.RawMessage
 	if err := json.Unmarshal(facts, &old); err != nil {

@@ -70,6 +70,7 @@ func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 	}
 }
 
+// replaySignal sends the simulated workflow the signal, or the result of an external call, that caused the recorded event e, if any.
 func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
@@ -108,6 +109,7 @@ func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 	}
 }
 
+// sendSignal sends a signal to the simulated workflow and waits until it is blocked again.
 func (p *simulation) signal(ctx workflow.Context, name string, payload any) {
 	p.signalChannel(ctx, name).SendAsync(payload)
 	p.sleep(ctx, 0)

@@ -155,6 +155,7 @@ func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 // idleYears is how long nothing may happen before a rehearsal gives up: no period is longer.
 const idleYears = 6
 
+// run answers the tasks of the path at their planned times, until the case ends, a command fails, or nothing happens for idleYears.
 func (r *rehearsal) run(ctx workflow.Context) {
 	for n := 0; n < maxAnswers && !r.over && r.err == nil; n++ {
 		r.handleNewEvents(ctx)
@@ -177,6 +178,8 @@ func (r *rehearsal) run(ctx workflow.Context) {
 	}
 }
 
+// plannedAnswerTime returns when the rehearsal answers a task: at 10:00 on the next working day, halfway through a shorter period, or
+// after the deadline that the path lets expire.
 func (r *rehearsal) plannedAnswerTime(t *task) time.Time {
 	if t.from.Before(r.idle) {
 		return r.idle
@@ -189,6 +192,7 @@ func (r *rehearsal) plannedAnswerTime(t *task) time.Time {
 	return at
 }
 
+// sendAnswer answers a task as the path's step says, with its form, after dismissing open objections. An error is stored in r.err.
 func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
 		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: cmp.Or(t.Holder.User, t.Task), Name: cmp.Or(t.Holder.UserName, t.Holder.PostTitle()),

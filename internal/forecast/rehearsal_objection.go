@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
+// raiseObjection files a resident's objection to a notice, if the rehearsed path has one there.
 func (r *rehearsal) raiseObjection(ctx workflow.Context, n procedure.Posted) {
 	if n.Objections == "" {
 		return
@@ -20,6 +21,7 @@ func (r *rehearsal) raiseObjection(ctx workflow.Context, n procedure.Posted) {
 	}
 }
 
+// dismissObjections dismisses all open objections, in the name of the actor who is about to give answer.
 func (r *rehearsal) dismissObjections(ctx workflow.Context, answer procedure.Command) {
 	if len(r.objections) == 0 {
 		return

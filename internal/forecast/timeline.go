@@ -49,11 +49,13 @@ func newTimeline() *timeline {
 	return &timeline{tasks: map[string]*task{}, waits: map[string]*span{}, rounds: map[string]int{}}
 }
 
+// decodePayload decodes an event's payload, and stores the first decoding error in d.err.
 func payload[P any](d *timeline, e procedure.Event) (p P) {
 	d.err = cmp.Or(d.err, json.Unmarshal(e.Data, &p))
 	return p
 }
 
+// nextStepID counts one more round of a stage or wait for a unit, and returns its id, such as review#2.
 func (d *timeline) nextStepID(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
@@ -125,6 +127,7 @@ func (d *timeline) openTasks() (tasks []*task) {
 	return tasks
 }
 
+// openDueDays returns the due day of each open task, by task.key.
 func (d *timeline) openDueDays() map[string]string {
 	days := map[string]string{}
 	for _, t := range d.openTasks() {
@@ -145,6 +148,7 @@ func (d *timeline) matchTaskID(other *timeline, id string) string {
 	return ""
 }
 
+// forgetEnded removes the tasks and waits that have ended, so that the forecast shows only what lies ahead.
 func (d *timeline) forgetEnded() {
 	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
 }

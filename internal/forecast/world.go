@@ -22,6 +22,7 @@ type simulationInterceptor struct {
 	p *simulation
 }
 
+// InterceptWorkflow wraps a workflow in an inboundInterceptor.
 func (e *simulationInterceptor) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
 	return &inboundInterceptor{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
 }
@@ -31,6 +32,7 @@ type inboundInterceptor struct {
 	p *simulation
 }
 
+// Init installs the outboundInterceptor.
 func (e *inboundInterceptor) Init(next interceptor.WorkflowOutboundInterceptor) error {
 	return e.Next.Init(&outboundInterceptor{interceptor.WorkflowOutboundInterceptorBase{Next: next}, e.p})
 }
@@ -40,15 +42,18 @@ type outboundInterceptor struct {
 	p *simulation
 }
 
+// SetUpdateHandler stores the workflow's command handler in the simulation, which calls it directly.
 func (w *outboundInterceptor) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
 	w.p.act = handler.(func(workflow.Context, procedure.Command) (procedure.Reply, error))
 	return nil
 }
 
+// GetSignalChannel returns the simulation's own channel for a signal.
 func (w *outboundInterceptor) GetSignalChannel(ctx workflow.Context, name string) workflow.ReceiveChannel {
 	return w.p.signalChannel(ctx, name)
 }
 
+// SignalExternalWorkflow drops the signal and reports success.
 func (w *outboundInterceptor) SignalExternalWorkflow(workflow.Context, string, string, string, any) workflow.Future {
 	return readyFuture{}
 }
@@ -57,6 +62,7 @@ func (w *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name st
 	return w.ExecuteActivity(ctx, name, args...)
 }
 
+// ExecuteActivity returns a simulated result instead of running the activity.
 func (w *outboundInterceptor) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	if name == "CallSystem" {
 		return w.p.callSystem(ctx, args[0].(procedure.SystemCall))
@@ -72,6 +78,7 @@ type readyFuture struct {
 
 func (readyFuture) IsReady() bool { return true }
 
+// Get returns the stored error, or copies the stored result to into through JSON.
 func (r readyFuture) Get(_ workflow.Context, into any) error {
 	if r.err != nil || r.result == nil || into == nil {
 		return r.err

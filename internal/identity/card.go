@@ -51,7 +51,7 @@ func ParseCard(text string) (card Card, why string) {
 	return Card{Number: number, Born: born}, ""
 }
 
-// NewCard returns the identity number with a region, a day of birth and a serial number below 1000, for sample data.
+// NewCard builds a valid identity number for sample data from a region, a day of birth and a serial number below 1000.
 func NewCard(region string, born calendar.Date, serial int) string {
 	number := fmt.Sprintf("%s%04d%02d%02d%03d", region, born.Year, born.Month, born.Day, serial)
 	return number + checkDigit(number)

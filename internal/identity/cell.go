@@ -30,7 +30,7 @@ func Parts(cell string) []string {
 	return parts
 }
 
-// splitEntries is Parts that also splits at slashes. It does not suit shares, where a slash is part of the fraction.
+// splitEntries splits a cell as Parts does, and also at slashes. It does not suit shares, where a slash is part of the fraction.
 func splitEntries(cell string) []string {
 	return Parts(strings.ReplaceAll(strings.Map(halfWidth, cell), "/", ";"))
 }

@@ -83,6 +83,7 @@ func SimilarItem(a, b string) bool { return namesOverlap(itemStem(a), itemStem(b
 // yearOrLot matches what only numbers an item: 2026年, 二期, 第3包.
 var yearOrLot = regexp.MustCompile(`20\d\d(年度?)?|第?[一二三四五六七八九十\d]+(期|批|包|标段)`)
 
+// itemStem normalizes the name of a purchase item: it drops years, lot numbers and generic endings such as 服务.
 func itemStem(item string) string {
 	if rest := yearOrLot.ReplaceAllString(FoldName(item), ""); utf8.RuneCountInString(rest) >= minStem {
 		item = rest

@@ -18,6 +18,7 @@ func HasMistypedNumber(cell string) bool {
 	return slices.ContainsFunc(numbers, func(n Number) bool { return n.isMistyped() && !n.born.IsZero() })
 }
 
+// isMistyped reports whether n is a complete identity number or credit code with a wrong check digit.
 func (n Number) isMistyped() bool {
 	switch {
 	case !n.Complete() || len(n.full) != places:
@@ -39,7 +40,8 @@ func hasValidCreditCheck(number string) bool {
 	return (sum+strings.IndexByte(creditDigits, number[places-1]))%31 == 0
 }
 
-// compareMistyped asks about people of one name whose numbers differ in one or two places, where one of the numbers cannot be right.
+// compareMistyped asks whether namesakes are one person if their numbers differ in at most two places and one has a wrong check digit.
+// It joins those who are.
 func (c *comparison) compareMistyped(mentions []int) {
 	const most = 200 // namesakes; more are no list of real people, and their pairs would take too long
 	if len(mentions) > most {
@@ -85,6 +87,7 @@ var commonCharacters = sync.OnceValue(func() map[rune]bool {
 	return all
 })
 
+// isUncommon reports whether r is a CJK character outside GB 2312, such as a traditional or rare form.
 func isUncommon(r rune) bool { return r > 0x3000 && !commonCharacters()[r] }
 
 // areScriptVariants reports whether two names may be one in two scripts, as 陈伟 and 陳偉: wherever they differ, one has an uncommon character.

@@ -113,7 +113,8 @@ func ReadNumber(text string) (n Number, why string) {
 
 const dateNotNumber = "是日期，不是证件号码"
 
-// readCard reads 18 digits, of which the last may be an X. Companies have as many, without a day of birth (GB 32100).
+// readCard parses an 18-digit identity number, or a company's code without letters (GB 32100); the last place may be X. It also returns
+// why the number is invalid, or "".
 func readCard(row string) (Number, string) {
 	n := Number{text: row, full: row, shown: maskBirthDate(row), card: true}
 	n.born = parseBirthDate(row[bornFrom:bornTo])
@@ -160,7 +161,8 @@ func readMasked(row string) (Number, string) {
 	return Number{text: text, shown: maskBirthDate(text), card: true}, ""
 }
 
-// readOther reads the number of another document. Letters of a company's number do not make it longer than an identity number.
+// readOther parses the number of a document other than an identity card, such as a passport or a company's code. It also returns why
+// the number is refused, or "": for example if it shows more digits than a masked identity number.
 func readOther(text string) (Number, string) {
 	n := Number{text: text, shown: text}
 	digits := len(longestString(openRow.FindAllString(strings.ReplaceAll(text, "*", ""), -1)))
@@ -227,8 +229,8 @@ func checkDigit(number string) string {
 // creditDigits are the digits of the numbers that companies and other bodies have (GB 32100), in their order.
 const creditDigits = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 
-// isCompanyNumber reports whether 18 places may be the number of a company. No region begins with 91 to 93; what begins as a region does must
-// have the right check.
+// isCompanyNumber reports whether 18 characters may be an organisation's credit code. No region's code begins with 91 to 93; a number
+// with a prefix that regions also use must have a valid check digit.
 func isCompanyNumber(number string) bool {
 	if !strings.Contains("11 12 13 19 51 52 53 59 91 92 93", number[:2]) {
 		return false

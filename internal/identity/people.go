@@ -70,6 +70,7 @@ func (c *comparison) find(i int) int {
 	return i
 }
 
+// join records that mentions i and j are the same person.
 func (c *comparison) join(i, j int) {
 	i, j = c.find(i), c.find(j)
 	c.first[max(i, j)] = min(i, j)
@@ -173,7 +174,7 @@ func (c *comparison) joinMatching(i int, people []person) bool {
 	return false
 }
 
-// compareNames asks about one complete number with several names.
+// compareNames asks whether mentions with the same complete number but different names are one person, and joins those who are.
 func (c *comparison) compareNames() {
 	numbers := map[string][]int{} // a mention of each person who has the number
 	for i, m := range c.mentions {

@@ -172,6 +172,7 @@ const (
 	textMark   = 0x7f
 )
 
+// sortKey encodes one word of an address so that byte order is natural order: numbers by value, then texts.
 func sortKey(word string) string {
 	n, err := strconv.Atoi(word)
 	switch {

@@ -55,7 +55,7 @@ func NameReveals(name string) bool {
 	return HasNumber(name) || birthday.MatchString(name) || longestDigitRun(name) >= bornTo-bornFrom
 }
 
-// ContactReveals is NameReveals for a text that contains telephone numbers.
+// ContactReveals reports whether a contact field contains an identity number or a date of birth. Telephone numbers do not count.
 func ContactReveals(contact string) bool {
 	if !hasDigits(contact, 6) {
 		return false

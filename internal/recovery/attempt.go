@@ -46,7 +46,8 @@ var (
 	errStuck   = errors.New("no input leads to the event")
 )
 
-// Emitted implements workflows.Source.
+// Emitted compares an event of the played workflow with the next recorded one. It advances a.matched, or fails the attempt. It
+// implements workflows.Source.
 func (a *attempt) Emitted(e procedure.Event) {
 	switch {
 	case a.failure != nil:
@@ -61,7 +62,8 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld implements workflows.Source. A change that a case checks again and again (name@when) is most likely old if it was before.
+// IsOld guesses whether the case took the old code path at a versioned change, and adds an old one to the script. A change that is
+// checked repeatedly (name@when) is most likely old if it was before. It implements workflows.Source.
 func (a *attempt) IsOld(change string) bool {
 	name, _, repeated := strings.Cut(change, "@")
 	wasOld := repeated && slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
@@ -90,7 +92,8 @@ const maxSilent = 2000
 // option is a possible move. It is completed only if it is picked; false ends the script.
 type option func(key string) (workflows.Move, bool)
 
-// Next implements workflows.Source.
+// Next chooses the next input for the blocked workflow and appends it to the script. It returns false when the script is complete or the
+// attempt has failed. It implements workflows.Source.
 func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 	a.noteSignals(b)
 	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {

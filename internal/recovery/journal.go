@@ -12,7 +12,8 @@ import (
 	"gongzhi/workflows"
 )
 
-// replayJournal runs a case on its recorded inputs, and checks that they lead to its events.
+// replayJournal runs a case on its recorded inputs. It stores the script in out if they reproduce the case's events, and otherwise sets
+// out.why; a mismatch is not returned as an error.
 func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs) error {
 	events := s.events
 	if checkpoint := inputs[0].Checkpoint; checkpoint != nil {
@@ -56,6 +57,7 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 	return out.encodeScript(script)
 }
 
+// decodeMoves decodes recorded inputs into moves, and loads the commands that they refer to.
 func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, error) {
 	var all []workflows.Move
 	for _, in := range inputs {

@@ -31,8 +31,9 @@ func hasOpenCaseFiledAbout(events []procedure.Event) bool {
 	return slices.ContainsFunc(linkedCases(events), func(c procedure.Child) bool { return isFiledAboutParent(c) && c.Outcome == nil })
 }
 
-// possibleSenders lists the cases from which a case may have got signals. Its own children seldom send one that its record does not show, and
-// there may be hundreds: running and ended say which of them are wanted.
+// possibleSenders returns the numbers of the cases that may have signalled this case: joined cases, cases filed about it, and its parent.
+// Its own children seldom send a signal that its events do not show, and there may be hundreds, so open ones are included only if running
+// is set, and closed ones only if ended is.
 func possibleSenders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {

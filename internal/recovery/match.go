@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// matches reports whether a played workflow has emitted a recorded event. Only what happened is compared: a later release may word an
-// event differently or say more, and a move's time may be off by the duration of an activity.
+// eventsMatch reports whether an emitted event equals a recorded one in what happened. Wording and exact times are ignored: a later
+// release may word an event differently or say more, and a move's time may be off by the duration of an activity.
 func matches(recorded, emitted procedure.Event) bool {
 	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
 		return false

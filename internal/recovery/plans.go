@@ -19,6 +19,7 @@ import (
 // What the activity Plan returned in the past. Holders and deadlines are taken from the record, because posts and calendars have
 // changed since. What no event shows yet, such as the superior and the later holders of a stage in turn, is as it would be today.
 
+// planRequest returns the argument of a call to the activity Plan; ok is false for any other call.
 func planRequest(c *workflows.Call) (r activities.PlanRequest, ok bool) {
 	if len(c.Args) == 1 {
 		r, ok = c.Args[0].(activities.PlanRequest)
@@ -80,7 +81,7 @@ func (a *attempt) likelihood(c *workflows.Call) (score int) {
 	return score + 1
 }
 
-// nextDeadline is the deadline of the next event, if it was computed as a request asks.
+// nextDeadline returns the deadline in the next recorded event if it has the rule or the day that r asks for, and otherwise nil.
 func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	rest := a.events[a.matched:]
 	if r.Stage != "" && len(rest) > 0 { // it follows StageEntered
@@ -96,7 +97,7 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	return nil
 }
 
-// planToday returns the people of a request by today's posts.
+// planToday returns the holders that the activity Plan finds for r with today's posts, without a deadline. The result is cached.
 func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
 	r.Reckon, r.Running = nil, nil
 	if !r.People {
@@ -106,6 +107,8 @@ func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
 	return readOnce(a.search, string(key), func() (activities.Plan, error) { return a.Plan(a.ctx, r) })
 }
 
+// reconstructPlan returns what the activity Plan probably returned for r: holders, superior, deadline and reminders. It takes them from
+// the events where it can; each guess is a choice under key, which the search may revise.
 func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane string) activities.Plan {
 	today, p := a.planToday(r), activities.Plan{}
 	var tasks []procedure.Opened
@@ -172,7 +175,7 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 	return holders
 }
 
-// seatOf is the holder that the plan had named for a task.
+// plannedHolderOf returns the holder that the plan named for a task, before any recusal or replacement.
 func seatOf(t procedure.Opened) procedure.Holder {
 	if t.Recused != nil {
 		return t.Recused.From
@@ -180,7 +183,7 @@ func seatOf(t procedure.Opened) procedure.Holder {
 	return *cmp.Or(t.Seat, &t.Holder)
 }
 
-// reconstructHolders returns the people of a stage that has opened with some tasks.
+// reconstructHolders returns the holders, vacancies and recusals that Plan probably returned for a stage, judging by the tasks that opened.
 func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan) (p activities.Plan) {
 	rest := a.events[a.matched:]
 	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.IsMissing()
@@ -237,6 +240,7 @@ func sortLikeEarlierRound(holders, earlier []procedure.Holder) []procedure.Holde
 	return holders
 }
 
+// tasksInTurn returns the tasks that the events in rest open in the same stage, round and lane as first.
 func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range rest {
 		if e.Type != procedure.TaskOpened || e.Command != "" {

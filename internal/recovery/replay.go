@@ -55,7 +55,8 @@ func (r *replayer) replay(ctx context.Context, number string) (*replayResult, er
 	}
 }
 
-// visit replays a case unless nothing has changed for it. It returns nil for a case whose own replay is in progress and has no result yet.
+// visit replays one case and the senders of its signals, and caches the result in r.known, which it reuses if nothing has changed. wanted
+// is false for a mere sender. It returns nil for a case whose own replay is in progress and has no result yet.
 func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayResult, error) {
 	last := r.known[number]
 	if r.visited[number] {
@@ -132,6 +133,7 @@ func (out *replayResult) findScript(s *search) error {
 	return nil
 }
 
+// noteMismatch marks the case as unrecoverable at event e, and adds the signals that its events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
 	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
@@ -140,6 +142,7 @@ func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error
 
 func eventTime(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
 
+// encodeScript stores the encoded script, and marks the case as unrecoverable if the script is too large.
 func (out *replayResult) encodeScript(script workflows.Script) (err error) {
 	out.script, err = script.Encode()
 	if len(out.script) > workflows.MaxScript {
@@ -172,6 +175,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	return nil
 }
 
+// readCommands loads into s.commands the commands that the case's events name, except the filing.
 func (s *search) readCommands() (err error) {
 	for _, e := range s.events {
 		if _, known := s.commands[e.Command]; known || e.Command == "" || e.Command == s.filing.Command {

@@ -25,6 +25,7 @@ func activityName(c *workflows.Call) string {
 	return strings.TrimSuffix(name[strings.LastIndex(name, ".")+1:], "-fm")
 }
 
+// callOption returns the move that completes an activity or an outgoing signal at a time, with a reconstructed result.
 func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		m := workflows.Move{At: at, Call: c.ID}
@@ -80,6 +81,7 @@ func nextPublishedList(c record.PastCall) *procedure.Published {
 	return record.FirstPayload(c.After, procedure.ListPublished, func(procedure.Published) bool { return true })
 }
 
+// recordedListNumber reconstructs the result of the activity NumberList from the next published list version.
 func recordedListNumber(c record.PastCall) []any {
 	p := nextPublishedList(c)
 	if p == nil {
@@ -95,6 +97,7 @@ func recordedListNumber(c record.PastCall) []any {
 	return []any{n}
 }
 
+// removedItems returns the possible results of the activity FindItems: the items changed by the next published list version, or none.
 func removedItems(c record.PastCall) []any {
 	var items []procedure.ListItem
 	if p := nextPublishedList(c); p != nil {

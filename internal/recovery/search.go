@@ -99,6 +99,7 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
+// runAttempt plays the workflow once in memory, taking the given alternatives at its choices, and returns how far it got.
 func (s *search) runAttempt(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)

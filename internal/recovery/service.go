@@ -59,11 +59,12 @@ func (s *Service) Compare(ctx context.Context, number string) (record.Drift, err
 	return s.compare(ctx, number, false)
 }
 
-// Examine is Compare with the whole history.
+// Examine says how the workflow of a case differs from its record. Unlike Compare it reads the whole history, and so finds any damage.
 func (s *Service) Examine(ctx context.Context, number string) (record.Drift, error) {
 	return s.compare(ctx, number, true)
 }
 
+// compare does the work of Compare and, with whole, of Examine.
 func (s *Service) compare(ctx context.Context, number string, whole bool) (record.Drift, error) {
 	last, err := s.Store.LastEvent(ctx, number) // first: the engine has every event before the record does
 	if err != nil {
@@ -161,6 +162,8 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 	return nil
 }
 
+// terminateClosedCase terminates the workflow that a closed case still has, and queues the case's signals for Finish. A dry batch does
+// neither.
 func (b *Batch) terminateClosedCase(ctx context.Context, c *replayResult) error {
 	if b.dry {
 		return nil

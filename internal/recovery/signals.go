@@ -16,6 +16,7 @@ type Signal struct {
 	At time.Time
 }
 
+// subjectCase returns the number of the case that the signal is about, or "".
 func (s Signal) subjectCase() string {
 	switch news := s.Payload.(type) {
 	case procedure.FamilyNews:
@@ -32,6 +33,7 @@ func (s Signal) isDemand() bool {
 	return is && news.Joins == nil && news.Outcome.State == ""
 }
 
+// recordSentSignals adds to a.sent the signals to other cases that the workflow has issued since the last move.
 func (a *attempt) noteSignals(b workflows.Blocked) {
 	for _, c := range b.Calls {
 		if c.ID > a.lastCall && c.Activity == nil && a.failure == nil {
@@ -85,7 +87,8 @@ func shownSignal(e procedure.Event) (name string, payloads []any) {
 // maxEarly is how many events before its own a signal is tried.
 const maxEarly = 100
 
-// shownSignalOptions returns the next signal that an event shows: as now if that is the next event, else as early.
+// shownSignalOptions returns the move that delivers the next signal which a recorded event shows. It is in now if that event is the next
+// one, and otherwise in early.
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
 		name, payloads := shownSignal(a.events[i])
@@ -135,6 +138,7 @@ func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	return due, later
 }
 
+// isLinkedLater reports whether the event that links a case as a child has yet to be reproduced.
 func (a *attempt) isLinkedLater(number string) bool {
 	linked := readOnce(a.search, "links", func() (map[string]int, error) {
 		at := map[string]int{}

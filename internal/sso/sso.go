@@ -61,6 +61,7 @@ func isSecureURL(u *url.URL) bool {
 	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback())
 }
 
+// discover fetches the provider's OpenID configuration. Its error wraps ErrDown.
 func (p *Provider) discover() (*oidc.Provider, error) {
 	found, err, _ := p.discovery.Do("", func() (any, error) { // shared by concurrent callers, so it uses no caller's context
 		return oidc.NewProvider(oidc.ClientContext(context.Background(), p.client), p.Issuer)
@@ -79,6 +80,7 @@ type Attempt struct {
 	Fresh  bool   // the provider must authenticate the user again, even within its session
 }
 
+// derive returns the attempt's state, nonce or PKCE verifier: a hash of purpose and the attempt's secret.
 func (a Attempt) derive(purpose string) string {
 	sum := sha256.Sum256([]byte(purpose + " " + a.Secret))
 	return base64.RawURLEncoding.EncodeToString(sum[:])

@@ -42,6 +42,7 @@ func (p *Provider) Try(ctx context.Context) error {
 	return ErrClient
 }
 
+// checkSigningKeys returns an error unless the provider's jwks_uri serves at least one key.
 func (p *Provider) tryKeys(ctx context.Context, at *oidc.Provider) error {
 	var said claims
 	if err := at.Claims(&said); err != nil {

@@ -88,7 +88,8 @@ func (d *dingTalk) callOldAPI(ctx context.Context, path string, body object, ans
 	})
 }
 
-// countCall counts a call against the monthly quota, if it was served. Tokens, sign-in and the directory are free.
+// countCall counts a call against the monthly quota if the vendor served it, and returns its error unchanged. Tokens, sign-in and the
+// directory are free.
 func (d *dingTalk) countCall(ctx context.Context, err error) error {
 	if d.meter != nil && (err == nil || ClassOf(err) == Refused || ClassOf(err) == NoMember) {
 		d.meter(context.WithoutCancel(ctx))
@@ -98,8 +99,10 @@ func (d *dingTalk) countCall(ctx context.Context, err error) error {
 
 func (*dingTalk) Vendor() Vendor { return DingTalk }
 
+// Limits returns how many messages one person can receive in a day.
 func (*dingTalk) Limits() []Limit { return []Limit{{500, 24 * time.Hour, "天"}} }
 
+// Entry returns the ids with which a page asks the 钉钉 client for an authorisation code. There is no redirect.
 func (d *dingTalk) Entry(_, _ string) Entry {
 	return Entry{CorpID: d.config.CorpID, ClientID: d.config.ClientID}
 }
@@ -125,6 +128,7 @@ func (d *dingTalk) readActiveMember(ctx context.Context, account string) (dingTa
 	return got.Result, err
 }
 
+// Identify exchanges an authorisation code for the account of an active member.
 func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 	var got struct{ Result dingTalkMember }
 	if err := d.callOldAPI(ctx, d.config.UserPath, object{"code": code}, &got); err != nil {
@@ -154,7 +158,7 @@ func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, er
 	return got.Task.String(), d.countCall(ctx, err)
 }
 
-// Outcome implements Receipts.
+// Outcome asks 钉钉 whether it has processed a message, and why it dropped the message if it did. It implements Receipts.
 func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dropped string, err error) {
 	var got struct {
 		Result struct {
@@ -194,6 +198,7 @@ func (d *dingTalk) Roots(ctx context.Context) ([]Department, error) {
 	return []Department{{ID: dingTalkRoot, Path: []string{got.Result.Name}}}, err
 }
 
+// Read returns the members and the direct subdepartments of a department.
 func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, below []Department, err error) {
 	var subs struct {
 		Result []struct {

@@ -9,6 +9,7 @@ import (
 
 const dingTalkSubject = 1024 // characters
 
+// callTodoAPI calls the to-do API for an owner, and counts the call against the monthly quota.
 func (d *dingTalk) todoCall(ctx context.Context, method, owner, path string, body object, answer any) error {
 	return d.countCall(ctx, d.withAccessToken(ctx, func(token string) error {
 		return d.callWithStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
@@ -21,7 +22,7 @@ func hasVendorMessage(err error, words string) bool {
 	return ok && strings.Contains(e.words, words)
 }
 
-// Owner implements TodoList.
+// Owner returns the union id of an active member, under which 钉钉 stores the member's to-dos. It implements TodoList.
 func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 	m, err := d.readActiveMember(ctx, account)
 	if err == nil && m.UnionID == "" {
@@ -30,7 +31,7 @@ func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 	return m.UnionID, err
 }
 
-// CreateTodo implements TodoList.
+// CreateTodo creates a to-do and returns its id at 钉钉. If one from the same source exists, it returns what FindTodo does.
 func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	body := object{"sourceId": t.Source, "subject": truncate(singleLine(t.Subject), dingTalkSubject, utf16Length), "executorIds": []string{t.Owner},
 		"detailUrl": object{"appUrl": t.Link, "pcUrl": t.Link}, "isOnlyShowExecutor": true}
@@ -48,7 +49,7 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	return got.ID, err
 }
 
-// FindTodo implements TodoList.
+// FindTodo returns the id of the owner's open to-do that has t's source, or "".
 func (d *dingTalk) FindTodo(ctx context.Context, t Todo) (string, error) {
 	query := object{"isDone": false}
 	for range maxPages {
@@ -72,12 +73,12 @@ func (d *dingTalk) FindTodo(ctx context.Context, t Todo) (string, error) {
 	return "", nil
 }
 
-// PostponeTodo implements TodoList.
+// PostponeTodo sets the to-do's due time to t.Due.
 func (d *dingTalk) PostponeTodo(ctx context.Context, t Todo) error {
 	return d.updateTodo(ctx, t, object{"dueTime": t.Due.UnixMilli()})
 }
 
-// CloseTodo implements TodoList.
+// CloseTodo marks the to-do as done. One that its owner has deleted is no error.
 func (d *dingTalk) CloseTodo(ctx context.Context, t Todo) error {
 	return d.updateTodo(ctx, t, object{"done": true})
 }

@@ -62,11 +62,11 @@ func (l *Link) logError(ctx context.Context, err error) {
 // Vendor returns the app's vendor.
 func (l *Link) Vendor() Vendor { return l.App.Vendor() }
 
-// Entry is App.Entry.
+// Entry returns how a page inside the app gets an authorisation code: see App.Entry.
 func (l *Link) Entry(back, state string) Entry { return l.App.Entry(back, state) }
 
-// Identify is App.Identify, with a record of failures that concern everybody. A failed connection is not recorded: anybody can cause an
-// attempt, and only a later sign-in would clear the record.
+// Identify exchanges an authorisation code for a member's account, and records a success or a configuration error for the operator. A
+// failed connection is not recorded: anybody can cause an attempt, and only a later sign-in would clear the record.
 func (l *Link) Identify(ctx context.Context, code string) (string, error) {
 	account, err := l.App.Identify(ctx, code)
 	if err == nil || ClassOf(err) == Setup {

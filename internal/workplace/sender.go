@@ -25,10 +25,11 @@ type Sent struct {
 
 var errStore = errors.New("数据库没有回答，没有发出")
 
-// Station implements notify.Sender.
+// Station returns "" for every parcel, because all go through the one app. It implements notify.Sender.
 func (*Link) Station(notify.Parcel) string { return "" }
 
-// Send implements notify.Sender. After a failure that concerns everybody, the remaining parcels are not attempted.
+// Send sends each parcel as a card and queues its to-do, and returns one error for each. After a failure that concerns everybody, the
+// remaining parcels are not attempted. It implements notify.Sender.
 func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var stop error
@@ -57,6 +58,7 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
+// sendParcel sends one parcel and records the attempt. It postpones the parcel if the recipient has reached the vendor's message limit.
 func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	times, answered, err := l.Store.WorkplaceSends(ctx, p.Person.User, p.ID)
 	if err != nil {
@@ -95,6 +97,7 @@ func (l *Link) newCard(p notify.Parcel, answered int) Card {
 	return c
 }
 
+// queueTodo stores that the parcel's recipient needs a to-do, if the app has to-dos and the recipient holds the task.
 func (l *Link) wantTodo(ctx context.Context, p notify.Parcel) error {
 	if _, has := l.App.(TodoList); !has || !p.ForHolder() {
 		return nil

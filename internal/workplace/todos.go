@@ -47,7 +47,7 @@ type Todo struct {
 
 var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Minute)}
 
-// followTodos brings the to-dos that differ from their tasks in line with them.
+// syncTodos claims a batch of to-dos that differ from their tasks, updates them at the vendor, and stores the results.
 func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) error {
 	var failure error // of the last call
 	_, err := retry.Loop[Todo]{
@@ -74,10 +74,10 @@ func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) err
 	return err
 }
 
-// isStoreError reports whether followTodo has failed in the database, not at the vendor.
+// isStoreError reports whether syncTodo has failed in the database, not at the vendor.
 func isStoreError(err error) bool { return err != nil && !errors.As(err, new(*Error)) }
 
-// followTodo makes the calls that one to-do needs.
+// syncTodo creates, postpones or closes one to-do at the vendor so that it matches its task, and updates t.
 func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
 	t.Link = notify.TaskLink(l.PublicURL+"/cases/"+url.PathEscape(t.Case), t.Task)
 	if !t.TaskDeadline.IsZero() {
@@ -115,6 +115,8 @@ func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err er
 // maxRefusals is how often the vendor may refuse to close a to-do, as it does for somebody who has left. That takes about a day.
 const maxRefusals = 100
 
+// settleTodo stores the result of an attempt on a to-do. It deletes a to-do that is closed or cannot be delivered, and schedules a retry
+// after any other failure.
 func (l *Link) settleTodo(ctx context.Context, t Todo, o retry.Outcome) error {
 	switch class := ClassOf(o.Err); {
 	case isStoreError(o.Err):

@@ -62,6 +62,7 @@ func (w *weCom) call(ctx context.Context, method, path string, query url.Values,
 
 func (*weCom) Vendor() Vendor { return WeCom }
 
+// Limits returns how many messages one person can receive in a minute and in an hour.
 func (*weCom) Limits() []Limit {
 	return []Limit{{30, time.Minute, "分钟"}, {1000, time.Hour, "小时"}}
 }
@@ -86,7 +87,8 @@ type weComMember struct {
 // isClosed reports whether the member is disabled (2) or has left (5).
 func (m weComMember) isClosed() bool { return m.Status == 2 || m.Status == 5 }
 
-// Identify also reads the member, because a code is exchanged even for one outside of the app's range.
+// Identify exchanges an authorisation code for the account of an active member. It also reads the member, because the vendor exchanges
+// the code even for somebody outside the app's range.
 func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 	var who, member weComMember
 	if err := w.get(ctx, w.config.UserPath, url.Values{"code": {code}}, &who); err != nil {
@@ -102,6 +104,7 @@ func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 	return who.Account, err
 }
 
+// Send sends a text card to one account. The vendor's answer is final, so the receipt is empty.
 func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, "|") || strings.EqualFold(account, "@all") { // these address other people
 		return "", w.errNoMember()
@@ -154,6 +157,7 @@ func (w *weCom) Roots(ctx context.Context) ([]Department, error) {
 // maxDepth ends the walk up a directory whose parents form a cycle. The vendor allows 15 levels.
 const maxDepth = 30
 
+// Read returns the members of a department. It returns no subdepartments, because Roots lists them all.
 func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []Department, err error) {
 	var got struct {
 		List []weComMember `json:"userlist"`

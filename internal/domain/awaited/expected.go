@@ -37,8 +37,9 @@ func (p Planner) setExpectedDay(item Item, key string) Item {
 	return item.expectOn(day)
 }
 
-// TaskItem returns the item of a task that has no deadline. others are tasks of its case, oldest first, among them those of the stage's
-// NoLaterThan. However near their due day is, the holder has until the next working day.
+// TaskItem returns the item of a task that has no deadline, with an expected day from the district's default period. If a task of the
+// stage named by NoLaterThan is due earlier, that day applies, but never one before the next working day. others are the tasks of the
+// case, oldest first.
 func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
 	key := PeriodFigure
 	if stage.Lengthy {
@@ -68,7 +69,8 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	return item
 }
 
-// WaitItem returns the item of a wait for an outside body, without a holder. A body that was given more time is expected at its end.
+// WaitItem returns the item of a wait for an outside body, without a holder. Its expected day ends the default period, or is w.Until
+// if that is later.
 func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item := caseItem(c, Wait, w.Since)
 	item.Cause = "wait/" + c.Number + "/" + w.Wait

@@ -47,9 +47,9 @@ type Item struct {
 	Title     string // 经费到位确认
 	Does      string // what the holder has to do
 	Subject   string // 2026年10月
-	Party     string // of Wait: the outside body
+	Party     string // for Wait: the outside body whose reply is awaited
 	Ground    string // of Pause: see procedure.GroundTitle
-	Lapsed    int    // of Lapses: how many rounds
+	Lapsed    int    // for Lapses: how many rounds in a row ended without an answer
 
 	Holder   procedure.Holder // who must act, or follow the matter up
 	Superior procedure.Holder // a post above the holder in which somebody can act; zero if the district has none
@@ -87,6 +87,7 @@ func taskItem(t record.Task) Item {
 	return item
 }
 
+// newCaseItem returns an item that belongs to the case as a whole, not to one of its tasks.
 func caseItem(c record.Case, reason Reason, since time.Time) Item {
 	item := Item{Reason: reason, Case: c.Number, CaseTitle: c.Title, Kind: c.Kind, Since: since}
 	if c.Suspended != nil && reason != Suspension {

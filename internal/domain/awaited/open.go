@@ -23,6 +23,7 @@ func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
 	return o.hasOpenWait() || slices.ContainsFunc(o.Tasks, required)
 }
 
+// isMarkedOptional reports whether the task's stage is optional, either always or during a wait that is now open.
 func (o Open) isMarkedOptional(p procedure.Procedure, t record.Task) bool {
 	stage, _ := p.Stage(t.Stage)
 	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }

@@ -29,9 +29,9 @@ func NewPosts(units []record.Unit, held []procedure.Holder) Posts {
 	return p
 }
 
-// Superior returns the post to which a holder is reported: the first in which somebody can act among the stage's EscalateTo, the street
-// of a community, the head of a street, the district's government office, and its supervision. It is zero if all are vacant. filer is
-// the unit that filed the case.
+// Superior returns the post to which a holder's delay is reported. It is the first filled post, other than the holder's own, among
+// escalateTo, the street of a community, the head of a street, the district's government office, and its supervision. It is zero if
+// all are vacant. filer is the unit that filed the case.
 func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, filer string) procedure.Holder {
 	candidates := p.heldInSeat(escalateTo, holder.Unit, filer)
 	if p.units[holder.Unit].Level == procedure.Community {
@@ -47,14 +47,14 @@ func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, file
 	return procedure.Holder{}
 }
 
-// Follower returns the post that follows up what is nobody's task. It is the first in which somebody can act among the post with the
-// given duty, if there is one, the post that filed the case, and 运行监控. If all are vacant it is the post that filed the case.
+// Follower returns the post responsible for following up an item that is not a task. It is the first filled post among the role duty,
+// the post that filed the case, and the operators (运行监控). If all are vacant it is the post that filed the case.
 func (p Posts) Follower(c record.Case, duty procedure.Role) procedure.Holder {
 	return slices.Concat(p.heldAtOrAbove(duty, c.Unit), p.heldInDistrict(duty, c.Unit), p.heldAtOrAbove(c.InitiatorRole, c.Unit),
 		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.holder(c.InitiatorRole, c.Unit)})[0]
 }
 
-// heldInSeat returns the held posts of a seat, as seen from a holder's unit.
+// heldInSeat returns the filled posts that match a seat, searching from a holder's unit or from the unit that filed the case.
 func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.Holder {
 	switch seat.Where {
 	case procedure.AtDistrict:
@@ -82,6 +82,7 @@ func (p Posts) heldAtOrAbove(role procedure.Role, unit string) []procedure.Holde
 	return found
 }
 
+// heldInDistrict returns the filled posts of a role anywhere in the district of unit.
 func (p Posts) heldInDistrict(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range p.held[role] {

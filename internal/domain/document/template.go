@@ -44,7 +44,8 @@ func (k Kind) Builtin() ([]byte, error) {
 	return file.Bytes(), nil
 }
 
-// Open reads a Word file as a template of the kind; nil stands for the built-in one. An invalid file is refused with its cause.
+// Open compiles a Word file as a template of the kind; nil content selects the built-in template. An invalid file is refused with a
+// message for the user.
 func (k Kind) Open(content []byte) (*Template, error) {
 	own, common, err := k.Placeholders()
 	if err != nil {
@@ -79,7 +80,7 @@ type File struct {
 	file  docx.File
 }
 
-// Add appends a document. data is of the type of the template's kind.
+// Add fills the template t with head and data, and appends the result on a new page. data must be of the type of t's kind.
 func (f *File) Add(t *Template, head Head, data any) {
 	filled := t.filler.Fill(head, data)
 	if len(f.file.Sections) == 0 {

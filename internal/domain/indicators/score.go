@@ -37,7 +37,7 @@ func (p Period) Last() calendar.Date { return p.First.AddMonths(p.Months).AddDay
 // Question selects the unit and the period for which a source is counted.
 type Question struct {
 	District string
-	Unit     string // with all below it
+	Unit     string // includes the units below it
 	Period   Period
 	Now      time.Time // case time: what is open and was due before is late
 }

@@ -89,6 +89,7 @@ type reader struct {
 	answers map[string]string
 }
 
+// readRow adds a row to the report as a list item, or rejects it if it is invalid or a duplicate.
 func (r *reader) readRow(row *table.Row) {
 	var item procedure.ListItem
 	for i, c := range columns {
@@ -134,8 +135,8 @@ func (r *reader) readRow(row *table.Row) {
 	r.report.Items = append(r.report.Items, item)
 }
 
-// findKeywords returns the keywords of an item that has none in the file: those it already has survive a file without that
-// column; for the others the user is asked.
+// findKeywords returns keywords for an item that has none in the file, and why they are invalid. It takes those of the current list.
+// Failing that it takes the user's answer or the words of the title, and adds the item to the report's Wordless.
 func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault string) {
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {

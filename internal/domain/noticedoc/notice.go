@@ -43,8 +43,8 @@ type Line struct {
 	Text string `doc:"内容,required" help:"冒号后面的字"`
 }
 
-// Kind returns the kind of document of notices. link returns the public page of a notice, or "" if it has none. Notices join the archive
-// as texts, which can be redacted, so their Word files stay out of it.
+// Kind returns the document kind that prints a case's notices. link returns the public page of a notice, or "" if it has none. Notices
+// are archived as texts, which can be redacted, so their Word files are not archived.
 func Kind(link func(context.Context, document.Case, record.Notice) string) document.Kind {
 	sample, _ := SheetOf(record.Notice{Series: "示例社区第 7 届居民委员会换届选举公告", No: "9", Title: "正式候选人公告", Signed: "示例社区居民选举委员会",
 		Body: blocks.Join(blocks.Text("经资格审查，现将正式候选人公布如下。"), blocks.Heading("一、委员候选人"),
@@ -62,7 +62,8 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 	})
 }
 
-// SheetOf lays out a notice. Without a signature it is the district's, under the name that the district had then.
+// SheetOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer is signed with the
+// name that the district had when it was posted.
 func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
 	s = Sheet{Series: blocks.RemoveDigitSpaces(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}

@@ -73,6 +73,7 @@ func Read(name string, content []byte, answers map[string]string, register Regis
 	return report, nil
 }
 
+// noteIgnoredColumns adds notes to the report about the columns that are not imported, and about a missing key column.
 func (r *reader) noteIgnoredColumns() {
 	fields := r.fields()
 	for i, c := range fields {
@@ -184,6 +185,7 @@ func (r *reader) checkLine(l *line) {
 	}
 }
 
+// areaName names in Chinese the units for which own may import.
 func areaName(own record.Unit) string {
 	if own.Level == procedure.Street {
 		return own.Name + "和它的社区"
@@ -191,7 +193,7 @@ func areaName(own record.Unit) string {
 	return own.Name
 }
 
-// checkConcerned refuses a community for which the row's unit could not file.
+// checkConcerned rejects the cell that names the communities concerned, if one of them lies outside the area of the row's unit.
 func (r *reader) checkConcerned(l *line, column int) {
 	var code string
 	var codes []string
@@ -207,7 +209,7 @@ func (r *reader) checkConcerned(l *line, column int) {
 	}
 }
 
-// fillState gives a new row whose state is empty the only one, or that which the user chooses for all such rows.
+// fillState sets the state of a new row that has none: the register's only state, or the one that the user chooses for all such rows.
 func (r *reader) fillState(l *line) {
 	switch {
 	case l.State != "" || len(r.States) == 0:

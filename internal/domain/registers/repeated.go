@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 )
 
+// comparisonKey returns a JSON value as normalized text, so that different spellings of it compare equal.
 func comparisonKey(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
@@ -71,8 +72,8 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 	return byID
 }
 
-// askSame asks once whether lines without a key are duplicates of the rows that they equal. They may be namesakes, or a second
-// payment.
+// askSame asks the user whether lines without a key are duplicates of the rows that they equal; they may be namesakes, or a second
+// payment. It returns true unless the user has said no.
 func (r *reader) askSame(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
 		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
@@ -108,6 +109,7 @@ func (r *reader) handleDuplicates(lines []*line) {
 	}
 }
 
+// contentKey returns a text that is equal for lines with the same unit, state and imported values.
 func (r *reader) contentKey(l *line) string {
 	parts := []string{l.Unit, l.State}
 	for _, c := range r.Columns {

@@ -55,6 +55,7 @@ func Template(r Register) ([]byte, error) { return table.Template(r.layout().Spe
 
 func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
 
+// isImported reports whether a column's values are imported. Private columns, sub-tables and attachments are not.
 func isImported(c procedure.Column) bool {
 	return !c.Private && c.Type != procedure.FieldRows && c.Type != procedure.FieldFile
 }
@@ -67,6 +68,7 @@ func (r Register) fields() []procedure.Column {
 	return r.Columns
 }
 
+// buildLayout returns the spreadsheet columns of the register: its fields, then unit, state, and the columns that only exports have.
 func (r Register) layout() layout {
 	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
@@ -103,6 +105,7 @@ func (l *layout) add(c table.Column) int {
 	return len(l.Columns) - 1
 }
 
+// unusedHeading returns head, prefixed with 台账 if a column already has that heading.
 func (l *layout) unusedHeading(head string) string {
 	if slices.ContainsFunc(l.Columns, func(c table.Column) bool { return c.Head == head }) {
 		return "台账" + head
@@ -110,13 +113,13 @@ func (l *layout) unusedHeading(head string) string {
 	return head
 }
 
-// states are those of the procedure, then those that other procedures have written.
+// states returns the states that a row may have: the procedure's own, then those that other procedures have written.
 func (r Register) states() []string {
 	others := slices.DeleteFunc(slices.Clone(r.Shape.States), func(s string) bool { return slices.Contains(r.States, s) })
 	return slices.Concat(r.States, others)
 }
 
-// completeSubject completes the column that names a row.
+// completeSubject makes c, the column that names a row, required, and adds its other accepted headings.
 func (r Register) completeSubject(c *table.Column) {
 	c.Required, c.Also = true, []string{"名称"}
 	if r.Columns[0].NamesPerson() {
@@ -131,6 +134,7 @@ func (r Register) completeSubject(c *table.Column) {
 	}
 }
 
+// ignoredColumn returns a column that is recognised in a file but not imported.
 func ignoredColumn(head string, t procedure.FieldType, unit string) table.Column {
 	c := table.Column{Head: head, Kind: table.Ignored, Extra: true, Units: []string{unit, "元"}}
 	if t == procedure.FieldID || documentTitle.MatchString(head) {
@@ -139,6 +143,7 @@ func ignoredColumn(head string, t procedure.FieldType, unit string) table.Column
 	return c
 }
 
+// tableColumn returns the spreadsheet column for a field of the register.
 func (r Register) tableColumn(of procedure.Column) table.Column {
 	f := r.Definition.Field(of.Field)
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
@@ -183,6 +188,7 @@ func wordColumn(c table.Column, list []string) table.Column {
 	return c
 }
 
+// findWord returns the word of list that equals text apart from width, case and spaces, or "".
 func wordOf(list []string, text string) string {
 	if i := slices.IndexFunc(list, func(word string) bool { return foldText(word) == foldText(text) }); i >= 0 {
 		return list[i]

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Covers reports whether a post of one unit imports for another: its own, or a community of its street.
+// Covers reports whether a post in the unit own may import rows for other: other is own, or a community of the street own.
 func Covers(own, other record.Unit) bool {
 	return own.Code == other.Code || own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code
 }
@@ -37,6 +37,7 @@ type directory struct {
 	named map[string][]record.Unit // by code, by name, and by the name without its ending
 }
 
+// shortNameKey returns the lookup key of a unit's name without endings such as 社区 or 办事处.
 func shortName(name string) string { return "~" + unitEnding.ReplaceAllString(foldText(name), "") }
 
 func newDirectory(r Register) directory {
@@ -49,7 +50,8 @@ func newDirectory(r Register) directory {
 	return d
 }
 
-// find returns the unit of a level (empty: any) that a text names. Of namesakes it takes the one in use in the importer's area.
+// find returns the unit of a level (empty: any) that a text names, or why there is none. Among units of the same name it prefers one
+// that is in use, then one in the importer's area.
 func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
 	for _, key := range []string{foldText(text), shortName(text)} {
 		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })

@@ -94,7 +94,7 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	return n, ""
 }
 
-// parseChoices reads several choices. A title may itself contain a separator, so the longest run of parts that is one is taken.
+// parseChoices returns the titles of the choices that a cell lists. A title may itself contain a separator, so the longest match wins.
 func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 	for rest := splitEntries(text); len(rest) > 0; {
 		title, length := "", 0

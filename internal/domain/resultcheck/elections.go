@@ -118,7 +118,8 @@ type partyForm struct {
 	Deputies           []string
 }
 
-// checkPartyLeaders reports a secretary or deputy without a majority of those due, if the street has ruled that this counts.
+// checkPartyLeaders reports an approved Party secretary or deputy who lacked a majority of the members due to attend, if the street
+// has ruled that this majority is required.
 func (c *checker) checkPartyLeaders() {
 	strict := false
 	for _, e := range c.entries {
@@ -137,7 +138,8 @@ func (c *checker) checkPartyLeaders() {
 	}
 }
 
-// hadMajority reports whether a person won a majority of those due at any meeting: a later one votes only on open seats.
+// hadMajority reports whether a person won a majority of the members due to attend. Any meeting counts, because a later one votes only
+// on open seats.
 func (c *checker) hadMajority(name string) bool {
 	return slices.ContainsFunc(c.entries, func(e entry) bool {
 		if e.Type != procedure.TaskAnswered {

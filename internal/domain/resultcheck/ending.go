@@ -24,8 +24,8 @@ type answer struct {
 	followed, beside bool
 }
 
-// checkEnding finds a withdrawal or a termination that was recorded although an earlier answer forbade it, or before that answer had had
-// its effects.
+// checkEnding reports a case that was withdrawn after an irrevocable answer or a payment, or was withdrawn or terminated before its
+// last answer had taken effect.
 func (c *checker) checkEnding() {
 	closed := c.entries[len(c.entries)-1]
 	if closed.Type != procedure.CaseClosed || closed.Command == "" {
@@ -57,8 +57,8 @@ func (c *checker) checkEnding() {
 	}
 }
 
-// isOvertaken reports whether a case was closed between an answer and the end to which it leads. An answer that leads to another stage
-// forbids nothing, so the order does not matter there.
+// isOvertaken reports whether the case was closed after this answer but before the ending that the answer leads to. It is false for an
+// answer that leads to another stage, where the order does not matter.
 func (a answer) isOvertaken(closed time.Time) bool {
 	if a.followed || len(a.option.Then) > 0 || a.option.Effect == procedure.Back {
 		return false
@@ -70,7 +70,7 @@ func (a answer) isOvertaken(closed time.Time) bool {
 	return ends && !a.beside && closed.Sub(a.left) < sameMoment
 }
 
-// listAnswers returns the answers that stand, in order: no advice, and none that was taken back.
+// listAnswers returns the case's deciding answers in order, without those of added signers or advisers and those taken back.
 func (c *checker) listAnswers() []answer {
 	var answers []answer
 	tasks := map[string]procedure.Opened{}

@@ -33,7 +33,7 @@ var minValid = map[string]struct {
 	"negotiation": {2, "政府采购非招标采购方式管理办法第二十七条"},
 }
 
-// checkPurchase checks the award in force, and that no timely challenge was unregistered at the signing.
+// checkPurchase reports a contract that was signed while a timely challenge was still unregistered, and checks the award in force.
 func (c *checker) checkPurchase() {
 	var award *entry
 	var round, awardRound int
@@ -64,6 +64,7 @@ func (c *checker) checkPurchase() {
 	}
 }
 
+// checkAward reports an award to a void offer, one made with too few valid offers, and prices that differ from the sealed offers.
 func (c *checker) checkAward(notice entry, round int) {
 	f := formAt[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })

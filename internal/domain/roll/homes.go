@@ -31,8 +31,8 @@ type Homes struct {
 	Twice func(first *Home) string
 }
 
-// Compare rejects the rows whose home stands in the roll already, however it is written, and asks where only a person can tell. It gives each
-// building one name.
+// Compare rejects rows that repeat a home of the roll in any spelling, and asks the user about doubtful pairs. It also unifies the
+// names of buildings.
 func (h Homes) Compare() {
 	h.NameBuildings()
 	type floorKey struct {
@@ -78,7 +78,7 @@ func (h Homes) rejectDuplicate(d, other *Home) {
 	}
 }
 
-// mayBeOne reports whether two homes are worth a question: they are not known to be on different floors, and not both stored.
+// mayBeSameHome reports whether two rows could be duplicates: they are not known to be on different floors, and not both stored.
 func mayBeOne(a, b *Home) bool {
 	x, known := a.Level()
 	y, also := b.Level()
@@ -106,7 +106,7 @@ func (h Homes) NameBuildings() {
 	}
 }
 
-// compareJoined finds homes that stand in the roll by themselves and as a part of a larger one: 102 beside 101/102.
+// compareJoined rejects a home that is listed both by itself and as part of a combined one: 102 beside 101/102.
 func (h Homes) compareJoined() {
 	type part struct {
 		*Home
@@ -138,8 +138,8 @@ func (h Homes) compareJoined() {
 	}
 }
 
-// compareStairs asks about homes of which one row names the stair and another does not: 1幢 101 may be 1幢 1单元 101, or the home of another
-// stair.
+// compareStairs asks whether a home without a stair (单元) is the same as one with a stair, such as 1幢 101 and 1幢 1单元 101, and
+// rejects it if so.
 func (h Homes) compareStairs() {
 	without := func(d *Home) homeKey { return homeKey{d.KeyWithoutStair(), d.Parking} }
 	var lacking []*Home
@@ -178,8 +178,8 @@ func (h Homes) compareStairs() {
 	}
 }
 
-// compareShorter asks about homes of which one is written with more words than another: 示例花园1号楼 101 may be 1号楼 101, or the home of
-// another building. One answer holds for all homes that have the same words more.
+// compareShorter asks whether two homes that differ only in extra words are the same, such as 示例花园1号楼 101 and 1号楼 101. If so,
+// it rejects the duplicate and renames the building. One answer applies to all homes with the same extra words.
 func (h Homes) compareShorter(homes map[homeKey]*Home) {
 	names := map[string]string{} // of buildings that have two
 	for _, d := range h.All {

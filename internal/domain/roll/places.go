@@ -52,6 +52,8 @@ func (p Places) Read(t *table.Table) {
 	p.prefixEstates(t)
 }
 
+// splitAddress fills a row's empty building, stair, floor and room cells from the parsed address a, and clears the address cell. An
+// address that cannot be split rejects the row if p.Exact is set, and otherwise becomes the room.
 func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a identity.Address) {
 	from := row.Cells[p.Address]
 	switch {

@@ -11,8 +11,8 @@ type ObjectionAnswer struct {
 	Upheld bool   `json:"upheld"`
 }
 
-// Repeat handles a second answer to an objection that already has the answer a. The same answer again is a retry and returns nil. Any
-// other is refused with code; noun is what the message calls the objection (异议, 申诉).
+// Repeat checks a second answer to an objection that already has the answer a. The same answer is a retry, and returns nil. Any other
+// is refused with code; noun is what the message calls the objection (异议, 申诉).
 func (a ObjectionAnswer) Repeat(again ObjectionAnswer, code, noun string) error {
 	if again != a {
 		return procedure.Errorf(procedure.Conflict, code, "这件%s已经答复，答复不能更改", noun)

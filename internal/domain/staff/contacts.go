@@ -79,6 +79,7 @@ func (r *reader) checkConsistent(row *table.Row, u record.User, column int, valu
 	return value
 }
 
+// readPhone returns the row's first mobile number, or "". An invalid cell gets a note and does not reject the row.
 func (r *reader) readPhone(row *table.Row) string {
 	text := row.Text(personPhone)
 	numbers := record.Mobiles(text)
@@ -94,6 +95,7 @@ func (r *reader) readPhone(row *table.Row) string {
 	return numbers[0]
 }
 
+// readMail returns the row's first mail address, or "". An invalid cell gets a note and does not reject the row.
 func (r *reader) readMail(row *table.Row) string {
 	text := row.Text(personMail)
 	if address, ok := record.ParseMail(text); ok || text == "" {
@@ -110,6 +112,8 @@ func (r *reader) readMail(row *table.Row) string {
 	return ""
 }
 
+// readWorkplace returns the row's 企业微信 or 钉钉 account, and reserves it for u. It rejects an account that is invalid or belongs to
+// another user, and then returns "".
 func (r *reader) readWorkplace(row *table.Row, u record.User) string {
 	account, ok := record.ParseWorkplace(row.Text(personWorkplace))
 	other := r.workplaces[strings.ToLower(account)]

@@ -13,7 +13,7 @@ import (
 
 const maxTitle = 20
 
-// findBuiltInRole returns the built-in role that a title names. The usual names of the three separated officers count as theirs.
+// findBuiltInRole returns the built-in role that a title names. It also accepts the usual names of administrator, operator and auditor.
 func findBuiltInRole(title string) (procedure.Role, bool) {
 	for _, role := range procedure.GrantableRoles() {
 		if identity.SameName(role.Title(), title) {

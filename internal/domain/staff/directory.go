@@ -64,7 +64,8 @@ type directory struct {
 // maxDirectoryRows leaves room for the heading within the limit of a staff table.
 const maxDirectoryRows = 2990
 
-// FromDirectory matches a directory with the existing units and accounts.
+// FromDirectory converts the directory of 企业微信 or 钉钉 into a staff table to import, matching its people with existing units and
+// accounts. People who cannot be matched go into a second table.
 func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 	d := newDirectory(known)
 	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
@@ -151,6 +152,7 @@ func (d *directory) unitKey(name string) string {
 	return strings.TrimPrefix(name, "区")
 }
 
+// mergeByAccount returns one entry for each workplace account, with all of that person's departments, the main one first.
 func mergeByAccount(listed []Listed) (people []*entry) {
 	byAccount := map[string]*entry{}
 	for _, l := range listed {
@@ -189,7 +191,8 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	return notes
 }
 
-// unitOf returns the unit that a department is, or is an office of. The departments above tell namesakes apart.
+// unitOf returns the unit that a department path of the directory names or lies within. Parent departments decide between units of
+// the same name.
 func (d *directory) unitOf(path []string) (record.Unit, bool) {
 	for i, name := range slices.Backward(path) {
 		found := d.units[d.unitKey(name)]
@@ -216,7 +219,8 @@ func endsWith(name string, endings ...string) bool {
 	return slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) })
 }
 
-// matchAccount matches a person with an existing account or a new one. A workplace account signs in, so a name alone is no match.
+// matchAccount sets the entry's units and its login, existing or new, or else why it is left out. A workplace account can sign in, so
+// a name alone is no match: the phone number or the unit must agree too.
 func (d *directory) matchAccount(e *entry) {
 	for _, path := range e.departments {
 		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
@@ -255,6 +259,7 @@ func (d *directory) mayBeSamePerson(e *entry, u record.User) bool {
 	return d.known.Contacts[u.ID].Workplace == "" || e.worksWith(u)
 }
 
+// sharesUnitWith reports whether u has a post in one of the entry's units.
 func (e *entry) worksWith(u record.User) bool {
 	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
 		return slices.ContainsFunc(e.units, func(unit record.Unit) bool { return unit.Code == p.Unit })

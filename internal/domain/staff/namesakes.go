@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// askNamesake handles a row that gives only a name which several units have, below a row that has identified one of them. It asks once
-// for each such unit whether the rows below mean the same, and writes the answer into the row. It returns false while the question is open.
+// askNamesake asks whether a row with an ambiguous unit name means the same unit as the row above, and if so writes that unit's code
+// into the row. It returns false while the question is unanswered, and true if none is needed.
 func (r *reader) askNamesake(row *table.Row, above placedRow) bool {
 	namesakes := r.unitsNamed(row.Cells[unitName])
 	if len(namesakes) < 2 || row.Cells[unitCode].Text != "" || row.Cells[unitParent].Text != "" ||

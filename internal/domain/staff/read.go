@@ -82,6 +82,7 @@ func codeText(c table.Cell) string { return width.Fold.String(c.Whole()) }
 
 var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)
 
+// readPerson validates a row's name and login, and adds its new account, posts and contact changes to the report.
 func (r *reader) readPerson(row *table.Row, unit record.Unit) {
 	name, login, roles := row.Cells[personName].Text, strings.ToLower(codeText(row.Cells[personLogin])), identity.Parts(row.Cells[postRoles].Text)
 	u, there := r.known.Users[login]
@@ -109,6 +110,8 @@ func (r *reader) readPerson(row *table.Row, unit record.Unit) {
 	}
 }
 
+// readPosts adds to the report the posts that the titles give u in unit, unless u has them already. It rejects an invalid term or
+// title, and the separated roles (三员).
 func (r *reader) readPosts(row *table.Row, unit record.Unit, u record.User, titles []string) {
 	splitTerm(row)
 	from, to := cmp.Or(r.readTermDay(row, postFrom), r.known.Today), r.readTermDay(row, postTo)
@@ -143,7 +146,8 @@ func (r *reader) readPosts(row *table.Row, unit record.Unit, u record.User, titl
 // termPattern has two days or months in one text: 2026.1-2027.12.
 var termPattern = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
 
-// splitTerm puts the two ends of a term into their columns.
+// splitTerm moves a term of office written in one cell, such as 2026.1-2027.12, into the row's from and to cells. It rejects an
+// unreadable term.
 func splitTerm(row *table.Row) {
 	text := row.Text(postTerm)
 	switch m := termPattern.FindStringSubmatch(text); {

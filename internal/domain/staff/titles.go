@@ -59,6 +59,7 @@ func (r *reader) askTitles(rows []placedRow) {
 	}
 }
 
+// titleQuestion returns the question whether an unknown job title is a new post or an existing one, with the suggested answer first.
 func (r *reader) titleQuestion(u unknownTitle) table.Question {
 	fits := func(role procedure.Role) bool {
 		return !slices.Contains(procedure.Roles(), role) || slices.ContainsFunc(u.units, func(unit record.Unit) bool {
@@ -95,8 +96,8 @@ func dutyLabel(role procedure.Role) string {
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
-// suggestAnswer returns the most likely answer for a title in a unit of a level. It suggests a duty that signs only for the usual other names of
-// a built-in post.
+// suggestAnswer returns the most likely meaning of an unknown job title in a unit of the given level. It suggests a role that can
+// decide cases only for the usual other names of a built-in post.
 func suggestAnswer(title string, level procedure.Level) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(title, w) })
@@ -127,8 +128,8 @@ func suggestAnswer(title string, level procedure.Level) string {
 	return asNew
 }
 
-// postsForTitle returns the rows that give the user of p the post of a title. It returns none while the question about the title is open,
-// and why the title cannot be used if there is no such question.
+// postsForTitle returns the appointments, based on p, that a job title stands for. If the user has answered that the title is a new
+// custom post, it adds that post to the report. It returns none while that question is open, and why if the title is invalid.
 func (r *reader) postsForTitle(title string, unit record.Unit, p record.Post) (rows []record.Post, why string) {
 	if role, ok := findBuiltInRole(title); ok {
 		p.Role, p.RoleName = role, role.Title()

@@ -18,7 +18,7 @@ var parentLevel = map[procedure.Level]procedure.Level{
 	procedure.District: procedure.City, procedure.Department: procedure.District, procedure.Street: procedure.District, procedure.Community: procedure.Street,
 }
 
-// addUnits adds the units that are described whole, from the top down: rows may stand in any order.
+// addUnits adds to the report the new units that the rows fully describe. It adds parents first, so the rows may be in any order.
 func (r *reader) addUnits(rows []*table.Row) {
 	for _, u := range r.known.Units {
 		r.indexByName(u)
@@ -132,6 +132,7 @@ func (r *reader) explainFormerName(c table.Cell) string {
 	return ""
 }
 
+// mergedMessage returns the error text for a row that names a unit which was merged into another.
 func (r *reader) mergedMessage(u record.Unit) string {
 	return "它已并入" + r.known.Units[u.MergedInto].Name + "，请改写这一栏；写了代码的，代码也要改"
 }

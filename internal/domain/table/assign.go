@@ -114,7 +114,8 @@ func (f *finder) readSections(b *block, column int) {
 // sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
 var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
 
-// askMissing asks for the required columns that a block lacks. Sheets of one kind share a question, unless the user separates them.
+// askMissing asks where the values of each required column that a block lacks come from, applies the answers, and removes the columns
+// asked about from b.missing. Similar sheets share a question, unless the user separates them.
 func (f *finder) askMissing(b *block, all []*block) {
 	absent := len(b.missing)
 	b.missing = slices.DeleteFunc(b.missing, func(i int) bool {
@@ -215,6 +216,7 @@ func (b *block) columnKey(at int) string {
 	return columnName(at)
 }
 
+// assignColumn makes the unused column of the sheet that has this key a source for a column of the Spec.
 func (b *block) assignColumn(column int, key string) {
 	if i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key }); i >= 0 {
 		b.columns[column] = append(b.columns[column], b.unused[i])
@@ -222,6 +224,7 @@ func (b *block) assignColumn(column int, key string) {
 	}
 }
 
+// hasColumn reports whether the block has values for a column of the Spec: from cells, a fixed value or section titles.
 func (b *block) hasColumn(column int) bool {
 	return b.columns[column] != nil || b.fixed[column] != "" || slices.ContainsFunc(b.sections, func(s *section) bool { return s.values[column] != "" })
 }

@@ -35,11 +35,13 @@ type block struct {
 	units     map[int]string // by Money column of the Spec
 }
 
+// headRow returns the number of the block's last heading row.
 func (b *block) headRow() int { return b.headRows[len(b.headRows)-1].number }
 
 // owns reports whether a column of the sheet belongs to the block.
 func (b *block) owns(at int) bool { return at >= len(b.foreign) || !b.foreign[at] }
 
+// head returns the heading of a column of the sheet, or nil.
 func (b *block) head(at int) heading {
 	if at < len(b.heads) {
 		return b.heads[at]
@@ -68,6 +70,7 @@ func (b *block) headingsKey() string {
 
 const maxBlocks = 100
 
+// findBlocks returns the tables in a sheet, which may stand below or beside each other. It finds them by their heading rows.
 func (f *finder) findBlocks(s *sheet) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
@@ -200,8 +203,8 @@ func (f *finder) matchColumns(b *block) {
 
 func isRequiredWord(c Column) bool { return c.Required && c.Kind == Word }
 
-// tickColumns returns the columns that are headed by the words of the first required Word column, if there are several: 职责, 协助 and 负面
-// with a tick in one of them.
+// tickColumns returns, by column of the sheet, the headings that are values of the first required Word column: 职责, 协助 and 负面, of
+// which each row ticks one. It returns nil if there are fewer than two.
 func (f *finder) tickColumns(heads []heading) map[int]string {
 	i, words := slices.IndexFunc(f.spec.Columns, isRequiredWord), map[int]string{}
 	for at, h := range heads {
@@ -236,6 +239,7 @@ func (f *finder) missingColumns(headings map[int][]int) (columns []int) {
 	return columns
 }
 
+// hasSubstitute reports whether headings has a column that can replace the given one (Column.Instead).
 func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 	for i := range headings {
 		if slices.Contains(f.spec.Columns[column].Instead, f.Head(i)) {

@@ -64,6 +64,7 @@ func (t *Table) tidyCells() {
 	}
 }
 
+// tidyText removes format characters from a cell's text. Except in Prose, it removes line breaks or turns them into entry separators.
 func (c Column) tidyText(text string) string {
 	if strings.ContainsFunc(text, isFormat) {
 		text = strings.TrimFunc(text, func(r rune) bool { return isFormat(r) || isBlank(r) })
@@ -88,8 +89,8 @@ func (c Column) tidyText(text string) string {
 
 func isFormat(r rune) bool { return r > unicode.MaxASCII && unicode.Is(unicode.Cf, r) }
 
-// fillDown asks about a Sparse column that is mostly empty whether its values hold for the rows below them. A run ends where a Sparse
-// column before it has a new value.
+// fillDown copies values down into the empty cells of a Sparse column that is mostly empty, unless the user answers no when asked. A
+// run ends where an earlier Sparse column has a new value.
 func (t *Table) fillDown() {
 	ends := make([]bool, len(t.Rows))
 	for i, c := range t.spec.Columns {
@@ -170,6 +171,7 @@ func (t *Table) readWords() {
 	}
 }
 
+// askWord asks which value of a Word column an unknown text means. It returns that word, leaveOut, pointOut, or "" if unanswered.
 func (t *Table) askWord(row *Row, column int, text string) string {
 	c := t.spec.Columns[column]
 	answer, _ := t.Ask(Question{

@@ -63,6 +63,7 @@ func (a appearance) overriddenBy(later appearance) appearance {
 	return appearance{cmp.Or(later.decoration, a.decoration), cmp.Or(later.format, a.format), a.hidden || later.hidden, a.overflow || later.overflow}
 }
 
+// readClasses adds the class rules of a style sheet to classes.
 func readClasses(classes map[string]appearance, css string) {
 	for rule := range strings.SplitSeq(cssComment.ReplaceAllString(css, ""), "}") {
 		at := strings.LastIndexByte(rule, '{')

@@ -36,6 +36,7 @@ func Workbook(title string, sheets []Sheet) ([]byte, error) {
 	return writeXLSX(layouts)
 }
 
+// safeCells applies SafeCell to the strings in row, in place, and returns row.
 func safeCells(row []any) []any {
 	for i, cell := range row {
 		if text, ok := cell.(string); ok {

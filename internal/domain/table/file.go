@@ -42,7 +42,7 @@ func (s Spec) errUnsupported(what string) error {
 	return s.refuse("format", "%s。%s", what, saveAs)
 }
 
-// decodingRefusal says in Chinese why a file could not be decoded.
+// explainDecodingError converts a decoding error to a refusal with a Chinese message.
 func (s Spec) decodingRefusal(err error) error {
 	switch {
 	case errors.As(err, new(*procedure.Error)):

@@ -74,7 +74,8 @@ func (f *finder) askAboutColumns(q Question) string {
 	return answer
 }
 
-// chooseBlocks skips blocks that lack more columns than the others, unless the user wants them.
+// chooseBlocks returns the blocks to read. It asks about each block that lacks more columns than the best one, and drops it unless the
+// user wants it.
 func (f *finder) chooseBlocks(all []*block) []*block {
 	fewest := len(f.spec.Columns)
 	lacking := func(b *block) []int { // a word can be asked for

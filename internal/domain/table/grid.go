@@ -66,7 +66,6 @@ func (l *line) setCell(column int, c Cell, rest string) {
 	}
 }
 
-// line returns the line of a row, and adds it if it is new.
 func (g *grid) line(row int) *line {
 	at, known := g.index[row]
 	if !known {

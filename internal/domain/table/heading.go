@@ -94,6 +94,7 @@ type name struct {
 // names are the known headings, folded.
 type names map[string]name
 
+// knownHeadings returns all accepted headings of the Spec's columns, folded, with and without units.
 func (s Spec) names() names {
 	all := names{}
 	for i, c := range s.Columns {
@@ -114,6 +115,7 @@ func (s Spec) names() names {
 	return all
 }
 
+// units returns the units of measure that may follow the column's heading.
 func (c Column) units() []string {
 	if c.Kind == Money {
 		return moneyHeadingUnits
@@ -192,13 +194,13 @@ func (n names) find(heads []heading) (best, more map[int][]int) {
 	return best, more
 }
 
-// match finds the columns that one row names.
+// match reads one row as headings, and returns the indexes of its cells for each column of the Spec that they name.
 func (n names) match(cells []Cell) map[int][]int {
 	best, _ := n.find(headingsOf(cells))
 	return best
 }
 
-// headingRows extends the best row of a sheet to all rows of its headings, and returns the indexes of the first and the last.
+// headingRows returns the indexes of the first and last row of the headings, which span up to three rows around the row best.
 func (n names) headingRows(rows []line, best int) (first, last int) {
 	const most = 3
 	first, last = best, best
@@ -227,6 +229,7 @@ func (n names) isUpperRow(upper, heads line) bool {
 	return len(both) > len(alone) || countRepeated(both) < countRepeated(alone)
 }
 
+// countRepeated returns how many columns of the Spec are named by more than one heading.
 func countRepeated(columns map[int][]int) (n int) {
 	for _, cells := range columns {
 		if len(cells) > 1 {

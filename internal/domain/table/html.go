@@ -100,6 +100,7 @@ func (h *htmlReader) read(text string) error {
 	}
 }
 
+// top returns the innermost open element.
 func (h *htmlReader) top() *element { return &h.open[len(h.open)-1] }
 
 // innermostDepth returns the depth of the innermost open element with the tag, or 0. It does not look outside the current table.
@@ -158,6 +159,7 @@ func (h *htmlReader) startTag(t html.Token) error {
 	return h.lineBreak(t.Data)
 }
 
+// newElement returns the element that a start tag opens, with the state inherited from its parent, and its CSS appearance.
 func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	e := *h.top()
 	e.tag = t.Data
@@ -195,6 +197,7 @@ func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	return e, look
 }
 
+// closeAbove closes the open elements that are nested deeper than depth.
 func (h *htmlReader) closeAbove(depth int) {
 	if depth >= 0 && depth < len(h.open) {
 		h.open = h.open[:depth+1]

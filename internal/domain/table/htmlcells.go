@@ -54,6 +54,7 @@ func (h *htmlReader) startCell(t html.Token, look appearance) error {
 	return h.grid.merge(mergedRange{top: h.at.row, left: h.at.column, bottom: bottom, right: h.next - 1})
 }
 
+// spanAttribute returns a cell's colspan or rowspan, limited to between 1 and most.
 func spanAttribute(t html.Token, name string, most int) int {
 	n, err := strconv.Atoi(strings.TrimSpace(htmlAttribute(t, name)))
 	if err != nil {
@@ -94,6 +95,7 @@ func (h *htmlReader) endCell() error {
 	return h.grid.put(h.at, c, style{struck: rest == ""}.unstruckText(c.Text))
 }
 
+// cachedStyle returns the style of a number format, parsing each format only once.
 func (h *htmlReader) style(format string) style {
 	s, known := h.formats[format]
 	if !known {

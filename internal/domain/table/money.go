@@ -25,7 +25,7 @@ var (
 	paddedSum = regexp.MustCompile(`(\.\d\d)0+$`)
 )
 
-// findUnits finds the unit of each Money column: in its heading, or else in the lines around the data.
+// findMoneyUnits sets b.units to the unit, such as 万元, of each Money column: from its heading, or else from titles and footnotes.
 func (f *finder) findUnits(b *block) {
 	b.units = map[int]string{}
 	for i, c := range f.spec.Columns {

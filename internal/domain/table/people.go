@@ -21,7 +21,8 @@ var (
 	namesakeRemark = regexp.MustCompile(`^([男女大小老甲乙丙丁]|[A-Za-z .]+|.*[0-9０-９].*|[一二三四五六七八九十]+(组|栋|号楼)|(普通|有限|特殊普通)合伙|个体工商户|筹)$`)
 )
 
-// readNames checks the columns of names: remarks behind a name, texts that name nobody, and several people in the cell of one.
+// readNames checks the cells of all Name columns. It asks about remarks after a name and about unlikely names, and rejects cells that
+// name nobody or too many people.
 func (t *Table) readNames() {
 	for i, c := range t.spec.Columns {
 		if c.Kind != Name {
@@ -44,7 +45,8 @@ func (t *Table) readNames() {
 	}
 }
 
-// askBracketed asks once for each remark behind a name what it means.
+// askBracketed asks what each bracketed remark or footnote mark after a name means, and applies the answer to the row: it may remove
+// the remark, leave the row out or reject it.
 func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	cell := &row.Cells[column]
 	if !strings.ContainsAny(cell.Text, "（(【["+footnoteSigns) {
@@ -113,7 +115,8 @@ func (t *Table) askOthers(row *Row, column int, name string) bool {
 	return answer == "others"
 }
 
-// AskSeveral asks whether a cell names several people, where a space or 和 may separate two names or stand within one.
+// AskSeveral asks whether a cell names several people, where a space or 和 may separate two names or stand within one. It returns true
+// if the user has said so.
 func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 	text := row.Cells[column].Text
 	answer, _ := t.Ask(Question{
@@ -170,7 +173,8 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 	}
 }
 
-// checkDocuments asks once about all identity numbers whose check digit is wrong. Such a number cannot exist, though a register may have it.
+// checkIdentityNumbers asks once about all identity numbers with a wrong check digit, and rejects their rows if the user says so. Such
+// a number cannot exist, though a register may have it.
 func (t *Table) checkDocuments() {
 	for i, c := range t.spec.Columns {
 		if c.Kind != Document {

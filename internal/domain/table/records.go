@@ -118,7 +118,8 @@ func (b *block) ownCells(l line, whole bool) []placedCell {
 // skipSilently is the reason for a line that is skipped without a note.
 const skipSilently = "-"
 
-// skipReason returns in Chinese why a line is not data, or the title of the section that it begins. Both are empty for data.
+// skipReason returns in Chinese why a line is not data, or the title of the section that it begins. Both are empty for data. It adds a
+// total line to b.totals, and may ask the user whether a line is a section title.
 func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	own := b.ownCells(*l, b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across }))
 	if len(own) == 0 {
@@ -186,7 +187,8 @@ func (b *block) spansHeadings(l line, at int) bool {
 	return false
 }
 
-// isSection reports whether the only cell of a line, which is not merged, begins a section. complete: it would also do as data.
+// isSection reports whether the only cell of a line, which is not merged, is a section title. complete means that the line would also
+// be valid data; the user is then asked about a text that looks like a title.
 func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool {
 	text := removeSpaces(c.Text)
 	switch {

@@ -25,7 +25,8 @@ const maxAsked = 50
 
 const maxListed = 5
 
-// rowChoices returns the answers to the question what becomes of some rows. kept is the label of the first.
+// rowChoices returns the choices of a question about what to do with some rows: keep them, apply one of Spec.Outcomes, leave them out,
+// or reject them for correction. kept is the label of the first.
 func (t *Table) rowChoices(kept string) []Choice {
 	choices := []Choice{{Value: keep, Label: kept}}
 	for i, o := range t.spec.Outcomes {
@@ -58,6 +59,7 @@ type remark struct {
 	verdicts map[string]string
 }
 
+// apply applies to a row the user's answer for the text that its record has in this remark.
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	if len(m.verdicts) == 0 {
 		return
@@ -69,6 +71,8 @@ func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	t.applyAnswer(row, m.verdicts[text], cellError{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
+// askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers in m.verdicts.
+// Values beyond maxAsked are not asked about, and their rows will be rejected.
 func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool) {
 	asked := 0
 	for _, v := range c.values {
@@ -87,8 +91,8 @@ func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool) 
 	}
 }
 
-// askAllValues asks one question about all undecided values of a column, if they distinguish rows. If the user answers that it is
-// one of the absent columns, it returns that column, and otherwise -1.
+// askAllValues asks in one question whether the undecided values of an unused column affect which rows are imported, and stores the
+// result in m.verdicts. If the user answers that the column is one of the Spec's absent ones, it returns that one, and otherwise -1.
 func (f *finder) askAllValues(m *remark, c *contents, absent []int) int {
 	varied := len(c.values) > 1 || c.blank > 0
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
@@ -182,7 +186,8 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	}
 }
 
-// askMention asks about a row of which a text outside the table speaks. Each namesake has a question of its own.
+// askMention asks what to do with a row whose subject a footnote or another sheet mentions, and applies the answer. Rows with the same
+// name are asked about separately.
 func (f *finder) askMention(text string, row *Row) {
 	if row.left != "" {
 		return
@@ -193,7 +198,8 @@ func (f *finder) askMention(text string, row *Row) {
 	f.applyAnswer(row, answer, cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"})
 }
 
-// noteMentions remembers the alarming lines of a sheet that is not read, by the texts of their cells: one may be the subject of a row.
+// noteMentions records in f.mentions the lines of an unread sheet that match alarmingText, under the text of each of their cells. An
+// imported row with such a subject is asked about later.
 func (f *finder) noteMentions(s *sheet) {
 	for _, l := range s.rows {
 		if text := s.name + "：" + lineText(l); alarmingText.MatchString(text) {

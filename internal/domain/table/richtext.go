@@ -27,6 +27,7 @@ type runReader struct {
 	ownFont, strike      bool // of the current run
 }
 
+// visit adds one XML token to the text that is being read.
 func (r *runReader) visit(open []string, token xml.Token) {
 	switch t := token.(type) {
 	case xml.StartElement:
@@ -54,6 +55,7 @@ func (r *runReader) visit(open []string, token xml.Token) {
 	}
 }
 
+// takeText returns the text read so far, and resets the reader.
 func (r *runReader) takeText() richText {
 	whole := trimValue(unescape(string(r.whole)))
 	left := func(part []byte) string {

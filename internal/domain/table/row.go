@@ -128,8 +128,8 @@ func (t *Table) Compact() {
 	t.Rows = slices.DeleteFunc(t.Rows, func(r *Row) bool { return r.left != "" || r.merged })
 }
 
-// Merge makes a row part of an earlier one. Its cells in the columns appended are added as further entries; of its other cells, those that
-// the earlier row lacks are taken.
+// Merge merges row into the earlier row into, with its errors. The cells of the columns in appended are added as further entries; the
+// other cells only fill those that are empty in into.
 func (t *Table) Merge(into, row *Row, appended ...int) {
 	for i, c := range row.Cells {
 		switch first := &into.Cells[i]; {
@@ -173,6 +173,7 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.merged })
 }
 
+// joinReasons returns all reasons why a row is rejected as one text, each with its column's heading.
 func (t *Table) joinReasons(row *Row) string {
 	texts := make([]string, len(row.cellErrors))
 	for i, f := range row.cellErrors {

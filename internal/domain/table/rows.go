@@ -8,6 +8,7 @@ import (
 	"strings"
 )
 
+// readBlocks reads the rows of all blocks, and notes how many each had if there are several.
 func (f *finder) readBlocks(all []*block) {
 	var counts []string
 	for _, b := range all {
@@ -64,8 +65,10 @@ func (f *finder) readBlock(b *block) {
 	}
 }
 
+// hasOwnValue reports whether a cell is filled, and not merely by a merged range or a section title.
 func isOwn(c Cell) bool { return c != Cell{} && !c.Joined }
 
+// noteLayout adds notes on the rows and columns of a block that were skipped or reinterpreted, and updates Table.Has and Table.Unused.
 func (f *finder) noteLayout(b *block) {
 	if len(b.above) > 0 {
 		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
@@ -130,7 +133,7 @@ func (b *block) isColumnRead(at int) bool {
 	return b.owns(at) && !slices.Contains(b.unused, at) && b.head(at).key() != reasonHead
 }
 
-// impliedValue returns what the section of a record, or its whole block, says of a column.
+// impliedValue returns the value that a record's section title, or else its whole block, implies for a column; "" if none.
 func (b *block) impliedValue(r record, column int) string {
 	if r.section != nil {
 		return cmp.Or(r.section.values[column], b.fixed[column])
@@ -138,7 +141,8 @@ func (b *block) impliedValue(r record, column int) string {
 	return b.fixed[column]
 }
 
-// compareImplied asks which holds where a row contradicts its sheet or section: 协助 on the sheet 负面清单.
+// compareImplied asks which value is right where a row contradicts its sheet's name or section title, such as 协助 on the sheet
+// 负面清单, and writes the answer into the row.
 func (f *finder) compareImplied(b *block, r record, row *Row) {
 	for i, c := range f.spec.Columns {
 		if !c.PerSheet || c.Kind != Word || row.left != "" {

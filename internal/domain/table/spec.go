@@ -121,7 +121,7 @@ const (
 	No  = "否"
 )
 
-// YesNo completes a column that says yes or no. yes and no are its own spellings, separated by spaces.
+// YesNo returns c as a column that takes 是 or 否. yes and no are further accepted spellings, separated by spaces.
 func YesNo(c Column, yes, no string) Column {
 	c.Kind, c.Words = Word, []string{Yes, No}
 	c.Means = Synonyms(map[string]string{Yes: yesMarks + " " + yes, No: noMarks + " " + no})

@@ -53,7 +53,7 @@ func (b *workbook) readStyles(name string) error {
 	return err
 }
 
-// builtInStyle is a number format that files name without defining it, as a Chinese spreadsheet shows it (ECMA-376 part 1, §18.8.30).
+// builtInStyle returns the style of the built-in number format n, as a Chinese spreadsheet shows it (ECMA-376 part 1, §18.8.30).
 func builtInStyle(n int) style {
 	return style{
 		day:   n >= 14 && n <= 22 || n >= 27 && n <= 36 || n >= 45 && n <= 47 || n >= 50 && n <= 58,
@@ -72,6 +72,7 @@ var (
 	withUnit     = regexp.MustCompile(`^(?i:General|G/通用格式|[#0?,]*[#0?](?:\.[#0?]*)?)[(（]?([千万亿]元?)[)）]?(?:;|$)`)
 )
 
+// parseNumberFormat returns how a spreadsheet number format, such as yyyy-mm or 0000, changes the displayed value.
 func styleOf(format string) style {
 	if slices.Contains([]string{"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency"}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
@@ -123,7 +124,7 @@ func (s style) dateCell(stored string) Cell {
 	return Cell{Text: stored, Date: true, Month: s.month}
 }
 
-// unstruckText returns what is not struck through of a text without runs.
+// unstruckText returns text, or "" if the style's font is struck through.
 func (s style) unstruckText(text string) string {
 	if s.struck {
 		return ""

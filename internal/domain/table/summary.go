@@ -64,7 +64,7 @@ type Excluded struct {
 // At returns the position of the row in Chinese.
 func (e Excluded) At() string { return rowPosition(e.Sheet, e.Row) }
 
-// Summary reports on the table, after the importer has applied its rules.
+// Summary returns the import report: questions, rejected and omitted rows, notes and a preview. Call it after the importer's own checks.
 func (t *Table) Summary() Summary {
 	s := Summary{Questions: limitQuestions(t.Questions), Bad: []BadLine{}, Left: []Excluded{}, Unused: append([]string{}, t.Unused...),
 		Notes: append([]Note{}, t.Notes...), table: t}

@@ -91,7 +91,8 @@ func CheckTypedRow(spec Spec, texts []string) *Table {
 	return t
 }
 
-// cleanAndCheckRows runs the steps that every import shares, on the rows that were found.
+// cleanAndCheckRows sets t.Rows and runs the shared steps on them: it expands dittos, tidies cells, asks about remarks, fills values
+// down, and validates names, words and identity numbers.
 func (t *Table) cleanAndCheckRows() {
 	t.Rows = slices.Clone(t.all)
 	for _, step := range []func(){t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkDocuments, t.Compact} {

@@ -17,6 +17,7 @@ type Guide struct {
 	Example  string
 }
 
+// guide returns the column's description for a template.
 func (c Column) guide() Guide {
 	return Guide{Head: c.Head, Required: c.Required, Choices: c.Words, Note: c.Note, Example: c.Example}
 }

@@ -87,8 +87,8 @@ func decodeMarkup(content []byte) (string, bool) {
 	return string(decoded), err == nil // a broken character is blamed where it stands
 }
 
-// Decode returns the text in UTF-8. What is neither that nor marked or built as UTF-16 is read as GB18030, in which Chinese
-// spreadsheets save .csv.
+// Decode converts a text file to UTF-8, and reports whether its encoding was recognised. Content that is neither UTF-8 nor UTF-16 is
+// read as GB18030, in which Chinese spreadsheets save .csv.
 func Decode(content []byte) (string, bool) {
 	if rest, ok := bytes.CutPrefix(content, []byte("\uFEFF")); ok {
 		return strings.ToValidUTF8(string(rest), "\uFFFD"), true
@@ -103,7 +103,8 @@ func Decode(content []byte) (string, bool) {
 	return string(text), err == nil && !bytes.ContainsRune(text, utf8.RuneError)
 }
 
-// fromUTF16 reads UTF-16 with its mark, or where every other byte of the beginning is zero, as the separators and digits make it.
+// fromUTF16 decodes content if it is UTF-16, which it recognises by the byte order mark or by zeros in every other byte. Otherwise it
+// returns false.
 func fromUTF16(content []byte) (string, bool) {
 	low, start := 0, 2 // place of the low byte of a unit
 	switch {

@@ -50,6 +50,7 @@ func (c *contents) isMostly(is func(string) bool) bool {
 	return 2*yes > len(looked)
 }
 
+// classify sets c.kind to Document, Day or Amount if most values look like identity numbers, dates or numbers.
 func (c *contents) classify() {
 	switch {
 	case c.isMostly(func(v string) bool { return identity.HasNumber(v) || maskedNumber.MatchString(v) }):
@@ -64,6 +65,7 @@ func (c *contents) classify() {
 	}
 }
 
+// suitsKind reports whether the values could belong to a column of the given kind.
 func (c *contents) suitsKind(kind Kind) bool {
 	switch kind {
 	case Amount, Money:
@@ -74,7 +76,7 @@ func (c *contents) suitsKind(kind Kind) bool {
 	return kind == c.kind
 }
 
-// columnText returns the text that a record has in an unused column.
+// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if merged or struck through.
 func columnText(at int) func(*block, record) string {
 	return func(_ *block, r record) string {
 		if c := cellAt(r.cells, at); !c.Across && !c.Struck {
@@ -84,6 +86,7 @@ func columnText(at int) func(*block, record) string {
 	}
 }
 
+// collectContents counts and classifies the values that text reads from all records of the blocks.
 func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
 	c := &contents{key: key, title: title, count: map[string]int{}}
 	for _, b := range blocks {
@@ -149,7 +152,8 @@ func (f *finder) askTitles(all []*block) {
 	})
 }
 
-// askRemarks asks about the wanted ones among texts that stand outside the columns.
+// askRemarks asks what to do with the rows under each wanted text outside the columns, such as a section title or a sheet's name. It
+// adds the answers to the blocks' remarks.
 func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool, text func(*block, record) string) {
 	m := remark{title: title, text: text, verdicts: map[string]string{}}
 	f.askEachValue(&m, collectContents(all, title, title, text), wanted)
@@ -158,7 +162,8 @@ func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool
 	}
 }
 
-// askColumn asks about one unused column of blocks that have the same headings.
+// askColumn asks whether an unused column is one of the Spec's, or else whether its values affect which rows are imported. It assigns
+// the column, or adds the answers to the remarks of the blocks, which have the same headings.
 func (f *finder) askColumn(blocks []*block, at int) {
 	b := blocks[0]
 	c := collectContents(blocks, b.columnKey(at), b.title(at), columnText(at))
@@ -208,7 +213,8 @@ func (f *finder) absentTexts(b *block) (columns []int) {
 	return columns
 }
 
-// takeColumn assigns an unused column to a column of the Spec. Further people take the numbers beside them along.
+// takeColumn assigns the sheet's unused column at to a column of the Spec. If it holds further people, a column of identity numbers
+// to its right is assigned too.
 func (f *finder) takeColumn(blocks []*block, column, at int) {
 	b := blocks[0]
 	documents := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document && c.Several })
@@ -265,8 +271,8 @@ func (f *finder) candidateColumns(b *block, at int, c *contents, harmless bool) 
 	return columns
 }
 
-// mayBeEstate reports whether an unused column may divide the homes: its values read like estates, or they come in runs and tell two
-// records of the same place apart.
+// mayBeEstate reports whether an unused column may name the housing estate (小区): its values look like estate names, or they come in
+// runs and distinguish two records with the same address.
 func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool {
 	switch {
 	case c.blank > 0 || len(c.values) < 2 || flagHeading.MatchString(c.key) || harmless && !placeHeading.MatchString(c.key):
@@ -293,6 +299,7 @@ func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool 
 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
 
+// askCandidates asks which of the candidate columns of the Spec, if any, the unused column c is, and returns the answer.
 func (f *finder) askCandidates(b *block, c *contents, candidates []int) (answer string) {
 	q := Question{Column: c.title, About: "candidate\n" + b.headingsKey(),
 		Text: fmt.Sprintf("“%s”这一列写着“%s”等，是不是“%s”？", c.title, excerpt(c.values[0]), strings.ReplaceAll(f.joinHeadings(candidates), "、", "”或者“"))}

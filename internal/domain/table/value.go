@@ -14,6 +14,7 @@ import (
 // escapedRun is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1, §22.9.2.19, ST_Xstring).
 var escapedRun = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
 
+// unescape decodes the _xHHHH_ escapes in the text of a cell.
 func unescape(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
@@ -54,7 +55,7 @@ func isErrorValue(text string) bool {
 
 func isBlank(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
 
-// Shorten truncates a text for a message and removes invisible characters.
+// Shorten prepares a text for a message: it cuts it to 60 characters and replaces invisible characters by dots.
 func Shorten(text string) string {
 	const most = 60
 	text = strings.Map(func(r rune) rune {

@@ -41,8 +41,8 @@ func readWorkbook(content []byte, spec Spec) ([]sheet, []Note, error) {
 	return b.read()
 }
 
-// openWorkbook refuses an archive by the sizes it declares, before anything is unpacked; a part that unpacks to more than it
-// declares makes archive/zip return an error.
+// openWorkbook opens an .xlsx archive and indexes its parts. It refuses a damaged one, another format, and one whose declared sizes
+// exceed the limits, before anything is unpacked. archive/zip fails on a part that unpacks to more than it declares.
 func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -67,6 +67,7 @@ func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	return b, nil
 }
 
+// read reads the shared texts, the styles and all visible sheets. The notes name the hidden sheets.
 func (b *workbook) read() ([]sheet, []Note, error) {
 	root, err := b.relationships("")
 	if err != nil {
@@ -133,6 +134,7 @@ type countingReader struct {
 	book *workbook
 }
 
+// Read reads on, and fails with errSize once the workbook has unpacked more than its limit.
 func (m *countingReader) Read(p []byte) (int, error) {
 	n, err := m.from.Read(p)
 	m.book.unpacked += int64(n)

@@ -78,6 +78,7 @@ func (b *workbook) readSheet(name string) ([]line, error) {
 	return s.grid.finish()
 }
 
+// startElement handles the start of a row, cell, formula, value or merged range.
 func (s *sheetReader) startElement(open []string, t xml.StartElement) error {
 	s.started = true
 	switch {
@@ -139,6 +140,7 @@ func (s *sheetReader) moveTo(name string) error {
 	return nil
 }
 
+// endCell converts the value that has been read by the cell's type and format, and stores it in the grid.
 func (s *sheetReader) endCell() error {
 	value, format, text := strings.TrimSpace(string(s.value)), s.cell.style, s.inline.takeText()
 	var c Cell

@@ -33,7 +33,7 @@ func (r *Roster) Holders(unit string, role procedure.Role) (logins []string) {
 	return logins
 }
 
-// Votes returns the most and the fewest holders that one case of a procedure asks in a seat.
+// Votes returns the largest and the smallest number of holders, and so of votes, that the seat can have in one case of p.
 func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int) {
 	in := r.unitsForSeat(p, s)
 	if !s.Everyone {

@@ -45,6 +45,7 @@ type demand struct {
 
 type demands []*demand
 
+// add records that a role is needed in some units, and for which stage or procedure.
 func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	i := slices.IndexFunc(*list, func(d *demand) bool { return d.role == role })
 	if i < 0 {
@@ -59,7 +60,8 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	}
 }
 
-// awaitedStages returns the stages that a case of a procedure waits for, with those of the cases that it opens.
+// awaitedStages returns the stages of a procedure and of its child procedures that somebody must handle: not optional ones, amendments
+// or those without a role.
 func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := slices.Clone(p.Stages)
 	for _, child := range catalog {
@@ -150,6 +152,7 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 	return found
 }
 
+// collectStrings adds every string value in decoded JSON to the set into.
 func collectStrings(value any, into map[string]bool) {
 	switch v := value.(type) {
 	case string:
@@ -165,6 +168,7 @@ func collectStrings(value any, into map[string]bool) {
 	}
 }
 
+// describeNeeds returns one PostNeed for each demanded role, with the units in which it is vacant.
 func (r *Roster) describeNeeds(list demands) []PostNeed {
 	needs := make([]PostNeed, len(list))
 	for i, d := range list {

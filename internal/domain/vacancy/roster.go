@@ -80,12 +80,13 @@ func (r *Roster) filterUnits(match func(record.Unit) bool) []record.Unit {
 	return slices.DeleteFunc(slices.Clone(r.units), func(u record.Unit) bool { return !match(u) })
 }
 
+// canFile reports whether a case of p can start in u: an initiating post there is filled, or p is public and u is a community.
 func (r *Roster) canFile(p procedure.Procedure, u record.Unit) bool {
 	return p.Public && u.Level == procedure.Community ||
 		r.held[seat{u.Code, p.Initiator}] || slices.ContainsFunc(p.Also, func(role procedure.Role) bool { return r.held[seat{u.Code, role}] })
 }
 
-// unitsForSeat returns the units in which some case of a procedure may look for a seat.
+// unitsForSeat returns all units in which a case of p might need a holder for the seat.
 func (r *Roster) unitsForSeat(p procedure.Procedure, s procedure.Seat) []record.Unit {
 	level := s.Role.Level()
 	switch {
@@ -112,13 +113,14 @@ func (r *Roster) vacantUnits(role procedure.Role, in []record.Unit) []record.Uni
 	return slices.DeleteFunc(slices.Clone(in), func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
 }
 
-// Count returns in how many units a procedure may look for a seat, and in how many of them it is vacant.
+// Count returns the number of units in which a case of p might need a holder for the seat, and in how many of them the post is vacant.
 func (r *Roster) Count(p procedure.Procedure, s procedure.Seat) (all, vacant int) {
 	in := r.unitsForSeat(p, s)
 	return len(in), len(r.vacantUnits(s.Role, in))
 }
 
-// WhyMisplaced returns why no procedure finds the holder of a role in a unit, or "" if they do. The roles of a district are found in any unit.
+// WhyMisplaced explains in Chinese that a holder of the role in unit u would never get a task, because u is of the wrong level. It
+// returns "" if the level is right. District-wide roles may be held in any unit.
 func WhyMisplaced(role procedure.Role, u record.Unit) string {
 	level := role.Level()
 	if level == procedure.Department || level == u.Level {

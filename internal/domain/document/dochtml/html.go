@@ -78,10 +78,12 @@ func (w *writer) addRule(css string) (name string) {
 	return name
 }
 
+// addStyle adds a CSS class with the declarations, and returns its name.
 func (w *writer) addStyle(declarations string) string {
 	return w.addRule(".doc .&{" + declarations + "}")
 }
 
+// cachedClass returns the CSS class for key. It calls declarations and adds the class only the first time.
 func (w *writer) cachedClass(key classKey, declarations func() string) string {
 	name, known := w.classes[key]
 	if !known {
@@ -105,6 +107,7 @@ func (w *writer) writeSection(s docx.Section, first bool) {
 	w.write("</section>")
 }
 
+// columnCount returns the CSS value for the number of text columns of a section.
 func columnCount(s docx.Section) string {
 	if n := s.Props.Child("w:cols").Int("w:num"); n > 1 {
 		return fmt.Sprint(n)
@@ -112,6 +115,7 @@ func columnCount(s docx.Section) string {
 	return "auto"
 }
 
+// writeBlocks writes the paragraphs and tables in parent. width is the available width in twips.
 func (w *writer) writeBlocks(parent *docx.Node, width int) {
 	for n := range parent.Children {
 		switch n.Name {

@@ -15,6 +15,7 @@ func pt(twips int) string { return strconv.FormatFloat(float64(twips)/20, 'f', -
 
 var hexColour = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
 
+// cssColour returns a six-digit hexadecimal colour as CSS, or otherwise if value is anything else.
 func cssColour(value, otherwise string) string {
 	if hexColour.MatchString(value) {
 		return "#" + value
@@ -35,7 +36,8 @@ func cssString(text string) string {
 	return `"` + b.String() + `"`
 }
 
-// fontFamily adds substitutes of the same kind, because few computers have the fonts of official documents.
+// fontFamily returns the CSS font list for a w:rFonts element. It adds similar fallback fonts, because few computers have the fonts of
+// official documents.
 func fontFamily(fonts *docx.Node) string {
 	var names []string
 	asian := fonts.Attr("w:eastAsia")
@@ -58,6 +60,7 @@ func fontFamily(fonts *docx.Node) string {
 	return strings.Join(append(names, song), ",")
 }
 
+// runStyle returns the CSS for the properties of a Word text run.
 func runStyle(props *docx.Node) string {
 	// The paragraph sets the height of its lines: fonts with different baselines would add to it.
 	css := "line-height:0;font-family:" + fontFamily(props.Child("w:rFonts")) + ";font-size:" + pt(10*cmp.Or(props.Child("w:sz").Int("w:val"), 20)) +
@@ -87,6 +90,7 @@ func shadingStyle(props *docx.Node) string {
 	return ""
 }
 
+// alignment returns the CSS text-align value for a paragraph's or table's properties.
 func alignment(props *docx.Node) string {
 	return cmp.Or(map[string]string{"center": "center", "right": "right", "end": "right", "both": "justify", "distribute": "justify"}[props.Val("w:jc")], "left")
 }

@@ -12,6 +12,7 @@ import (
 // wideTable is the number of columns from which a table scrolls on a phone.
 const wideTable = 4
 
+// writeTable writes a Word table as HTML. room is the available width in twips.
 func (w *writer) writeTable(t *docx.Node, room int) {
 	if t.Find("w:tr") == nil {
 		return

@@ -56,7 +56,7 @@ func Word(t testing.TB, k document.Kind, data any) []byte {
 	return Fill(t, k, nil, data).Word()
 }
 
-// Text returns the text of Word.
+// Text returns the plain text of the built-in template filled with data.
 func Text(t testing.TB, k document.Kind, data any) string {
 	t.Helper()
 	return TextOf(t, Word(t, k, data))

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Fit sets a section that is a little longer than a page in a smaller size, down to three quarters. One that is much longer keeps its size.
-// The height is an estimate, because only the program that prints knows the fonts.
+// Fit returns the section with its text scaled down, to three quarters at most, so that it fits on one page. A section that would
+// still be too long keeps its size. The height is an estimate, because only the program that prints knows the fonts.
 func (s Section) Fit() Section {
 	page := s.Page()
 	for _, sixteenths := range []int{16, 15, 14, 13, 12} {
@@ -21,6 +21,7 @@ func (s Section) Fit() Section {
 	return s
 }
 
+// scaleText multiplies the font sizes, spacing and first-line indents in a tree by sixteenths/16, in place.
 func scaleText(root *Node, sixteenths int) {
 	for n := range root.All {
 		var lengths []string

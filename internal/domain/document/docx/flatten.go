@@ -59,6 +59,7 @@ func (c *cascade) styleChain(kind, id string) (styles []*Node) {
 	return styles
 }
 
+// mergeStyleProps merges the property sets of one name, such as w:pPr, of the styles. Later styles override earlier ones.
 func mergeStyleProps(name string, styles []*Node) *Node {
 	layers := []*Node{New(name)}
 	for _, s := range styles {
@@ -95,6 +96,7 @@ func (c *cascade) applyStyles(n *Node, styles []*Node) {
 	}
 }
 
+// formatParagraph replaces p's properties by their merge with those of its styles, and records p in c.lists if it is numbered.
 func (c *cascade) formatParagraph(p *Node, styles []*Node) {
 	base, own := mergeStyleProps("w:pPr", styles), p.Child("w:pPr")
 	var indent *Node
@@ -106,6 +108,7 @@ func (c *cascade) formatParagraph(p *Node, styles []*Node) {
 	setProps(p, props)
 }
 
+// runProps returns a run's own properties merged over those of its styles, with theme fonts replaced by font names.
 func (c *cascade) runProps(own *Node, styles []*Node) *Node {
 	props := Merge(mergeStyleProps("w:rPr", slices.Concat(styles, c.styleChain("character", own.Val("w:rStyle")))), own)
 	fonts := props.Child("w:rFonts")
@@ -157,6 +160,7 @@ func (c *cascade) snapToGrid(p *Node) {
 	setProps(p, Merge(props, New("w:pPr").Add(New("w:spacing", "w:line", strconv.Itoa(line), "w:lineRule", "atLeast"))))
 }
 
+// listItem resolves a paragraph's numbering properties to its list and level; ok is false if it is not in a valid list.
 func (c *cascade) listItem(numPr *Node) (item ListItem, ok bool) {
 	if numPr == nil {
 		return item, false

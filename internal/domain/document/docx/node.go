@@ -82,6 +82,7 @@ func (n *Node) Children(yield func(*Node) bool) {
 // All yields n and its descendants in document order.
 func (n *Node) All(yield func(*Node) bool) { n.walk(yield) }
 
+// walk yields n and its descendants, and returns false if yield stopped it.
 func (n *Node) walk(yield func(*Node) bool) bool {
 	if n == nil {
 		return true

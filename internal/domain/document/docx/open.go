@@ -50,7 +50,7 @@ type Margin struct {
 	Root  *Node // w:hdr or w:ftr
 }
 
-// Open reads a file, and keeps only what is harmless. Every error is a refusal that names its cause.
+// Open parses a .docx file and drops whatever could run or fetch something. Every error has a message for the user.
 func Open(content []byte) (*File, error) { return openWithLimit(content, maxUnpacked) }
 
 // openWithLimit is Open with a limit on the bytes of XML that are parsed.
@@ -92,6 +92,7 @@ type sharedPart struct {
 	root **Node
 }
 
+// sharedParts returns pointers to the file's styles, numbering, font table and theme, each with its relationship type.
 func (f *File) sharedParts() []sharedPart {
 	return []sharedPart{{"styles", &f.Styles}, {"numbering", &f.Numbering}, {"fontTable", &f.Fonts}, {"theme", &f.Theme}}
 }
@@ -103,6 +104,7 @@ type reader struct {
 	xmlLeft    int   // bytes that may still be parsed
 }
 
+// newReader opens a .docx archive. It refuses an empty or oversized file, other formats, encryption and macros.
 func newReader(content []byte) (*reader, error) {
 	switch {
 	case len(content) == 0:
@@ -264,6 +266,7 @@ func isMarginReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
+// readMargins reads a section's headers and footers. parts holds their part names, by reference element and page type.
 func (r *reader) readMargins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
 	for _, reference := range []string{"w:headerReference", "w:footerReference"} {
 		for _, pages := range []string{"default", "first"} {

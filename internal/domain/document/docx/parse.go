@@ -28,6 +28,7 @@ const (
 	maxNodes = 200_000
 )
 
+// prefixedName returns an XML name with the usual prefix of its namespace, such as w:p. It returns false for an unknown namespace.
 func prefixedName(name xml.Name) (string, bool) {
 	for _, ns := range namespaces {
 		if ns.Value == name.Space && !strings.Contains(name.Local, ":") && name.Local != "" && isLetter(name.Local[0]) {
@@ -39,7 +40,7 @@ func prefixedName(name xml.Name) (string, bool) {
 
 func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
 
-// parse reads a part. It returns nil if the root is of an unknown namespace.
+// parseXML parses one XML part into a tree, within the limits of depth and size. It returns nil if the root is of an unknown namespace.
 func parse(content []byte) (*Node, error) {
 	d := xml.NewDecoder(bytes.NewReader(content))
 	open := []*Node{{}}
@@ -79,6 +80,7 @@ func parse(content []byte) (*Node, error) {
 	return open[0].Kids[0], nil
 }
 
+// newElement converts a start tag to a Node without its foreign and editing attributes, and reports whether its namespace is known.
 func newElement(t xml.StartElement) (*Node, bool) {
 	const maxAttrs = 64
 	name, known := prefixedName(t.Name)

@@ -49,6 +49,7 @@ func Merge(layers ...*Node) (merged *Node) {
 	return merged
 }
 
+// propertyRank returns the sort position of property p within a set such as w:pPr, or -1 if p is not kept.
 func propertyRank(set string, p *Node) int {
 	return strings.Index(propertyOrder[set], " "+strings.TrimPrefix(p.Name, "w:")+" ")
 }

@@ -144,7 +144,8 @@ func pageField(code string, props *Node) *Node {
 	return New("w:fldSimple", "w:instr", words[0]).Add(Run(props, "1"))
 }
 
-// loadPicture loads the image of an element, and reports whether it has one.
+// loadPicture sets n.Image to the embedded picture that n refers to, and reports whether there is one. It refuses a linked picture and
+// formats other than PNG, JPEG and GIF.
 func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 	id := cmp.Or(n.Attr("r:embed"), n.Attr("r:id"), n.Attr("r:link"), n.Attr("r:href"), n.Attr("src"))
 	if id == "" {

@@ -122,6 +122,7 @@ func (p *packer) addMargins(s Section) (all []*Node) {
 	return all
 }
 
+// addPart encodes root as a file of the package, and returns the id of the main part's relationship to it.
 func (p *packer) addPart(kind, name string, root *Node) (id string) {
 	var content bytes.Buffer
 	rels, _ := p.encode(&content, root) // a buffer does not fail
@@ -142,6 +143,7 @@ func encodeRelationships(all targets) []byte {
 	return append(b, "</Relationships>"...)
 }
 
+// contentTypes returns the file [Content_Types].xml for the parts added so far.
 func (p *packer) contentTypes() []byte {
 	b := []byte(prolog + `<Types xmlns="` + schemas + `package/2006/content-types">` +
 		`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>` +
@@ -226,6 +228,7 @@ func (e *encoder) writeNode(n *Node) {
 	e.afterTable = n.Name == "w:tbl"
 }
 
+// addImage adds an image to the package once, relates the current part to it, and returns the relationship's id.
 func (e *encoder) addImage(img *Image) (id string) {
 	if e.images[img] == "" {
 		e.images[img] = "image" + strconv.Itoa(len(e.images)+1)

@@ -39,8 +39,8 @@ var (
 	itemField     = &Field{Name: itemName, Type: Text}
 )
 
-// Compile checks a file against the placeholders that it may use, given as scopes from the outermost in. It takes the file over. Every error
-// is a refusal that names its cause.
+// Compile resolves the placeholders of a Word file against the fields in scopes, outermost first, and returns the template. It modifies
+// and retains file. Errors are for the user: they name an unknown, missing or malformed placeholder.
 func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	c := &compiler{tags: tags{}, lists: file.Flatten(), scopes: scopes, used: map[*Field]bool{}}
 	t := &Template{file: file}
@@ -78,6 +78,7 @@ type compiler struct {
 	unknown []string
 }
 
+// compilePart finds and pairs the tags of a body, header or footer, and compiles it. It modifies the tree.
 func (c *compiler) compilePart(root *docx.Node) (*step, error) {
 	if err := c.tags.extractTags(root); err != nil {
 		return nil, err
@@ -93,6 +94,7 @@ func (c *compiler) compilePart(root *docx.Node) (*step, error) {
 	return c.compileElement(root)
 }
 
+// compileElement compiles an XML element and its children, and marks it as fixed if nothing in it depends on the values.
 func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	if n.Name == "w:p" {
 		if err := c.checkSingleBraces(n); err != nil {
@@ -171,6 +173,7 @@ func findEnclosingField(fields []*Field, name string) *Field {
 	return nil
 }
 
+// compilePlaceholder resolves a {{name}} tag, and marks its field as used unless the text is hidden. It refuses a list or a group.
 func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	s := c.resolve(t)
 	if s.field != nil && (s.field.Type == List || s.field.Type == Group) {
@@ -183,6 +186,8 @@ func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	return s, nil
 }
 
+// compileBlock compiles the nodes between a block's start tag t and its end tag, in the scope of the block's list or group. It refuses
+// an unsuitable layout, and a list inside itself.
 func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error) {
 	if s = c.resolve(t); s.field == nil {
 		return s, nil

@@ -67,6 +67,7 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 	return fields, nil
 }
 
+// setType sets the placeholder's Type from a Go type, and reads the nested fields of a struct or a slice of structs.
 func (f *Field) setType(t reflect.Type) (err error) {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -111,6 +112,7 @@ func findField(fields []*Field, name string) *Field {
 	return nil
 }
 
+// formatValue returns the text that a placeholder prints: 是 or 否 for a flag, a date in Chinese, a list joined by 、.
 func formatValue(v reflect.Value) string {
 	switch v = reflect.Indirect(v); {
 	case !v.IsValid():

@@ -34,6 +34,7 @@ type scope struct {
 	outer    *scope
 }
 
+// lookup returns the value of a step's placeholder, from the enclosing scope that declares it.
 func (sc *scope) lookup(s *step) reflect.Value {
 	for range s.up {
 		sc = sc.outer
@@ -80,6 +81,7 @@ func (f *filler) yieldSteps(steps []*step, sc *scope, yield func(*docx.Node) boo
 	return true
 }
 
+// collectSteps fills the steps and returns their nodes as a slice.
 func (f *filler) collectSteps(steps []*step, sc *scope) []*docx.Node {
 	nodes := make([]*docx.Node, 0, len(steps))
 	f.yieldSteps(steps, sc, func(n *docx.Node) bool { nodes = append(nodes, n); return true })
@@ -118,6 +120,8 @@ func hasNumberedParagraph(s *step) bool {
 	return s.item != nil || slices.ContainsFunc(s.kids, hasNumberedParagraph)
 }
 
+// finishParagraph adds the list number to the filled paragraph p, and makes its line high enough for a picture. It returns nil if
+// p's blocks left it empty.
 func (f *filler) finishParagraph(s *step, p *docx.Node) *docx.Node {
 	props := p.Child("w:pPr")
 	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
@@ -155,6 +159,8 @@ func placeholderRun(s *step, v reflect.Value) *docx.Node {
 	return run
 }
 
+// yieldBlock yields the content of a block: not at all, once, or once for each list item, depending on its value. It reports whether
+// the consumer wants more.
 func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) bool {
 	v := sc.lookup(s)
 	switch {

@@ -15,7 +15,8 @@ func emptyCell(like *docx.Node) *docx.Node {
 	return docx.New("w:tc").Add(like.Child("w:tcPr"), docx.Hairline())
 }
 
-// flowIntoRows fills the cells of a row with one item each, and repeats the row until the list ends. The first cell is the pattern of all.
+// flowIntoRows yields table rows with one list item in each cell, until the list ends. The row's first cell is the pattern of all
+// cells. It reports whether the consumer wants more.
 func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	pattern := s.kids[0]
 	first := slices.IndexFunc(pattern.kids, isCell)
@@ -70,7 +71,7 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 	return true
 }
 
-// rebuildGrid gives a table with split cells a grid that has a line at every edge of a cell.
+// rebuildGrid returns a copy of a table with split cells, whose column grid has a boundary at every edge of a cell.
 func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 	grid, lines := docx.Columns(table), []int{0}
 	edges := map[*docx.Node][]int{}

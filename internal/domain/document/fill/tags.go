@@ -36,6 +36,7 @@ func (t *tag) String() string {
 	return "{{" + t.sign + strings.TrimSpace(excerpt(t.name)+" "+t.layout) + "}}"
 }
 
+// excerpt shortens a text to 30 characters and an ellipsis.
 func excerpt(text string) string {
 	if runes := []rune(text); len(runes) > 30 {
 		return string(runes[:30]) + "…"
@@ -54,6 +55,7 @@ func normalizeName(text string) string {
 	return strings.Join(strings.Fields(width.Fold.String(text)), "")
 }
 
+// parseTag splits the text between double braces into its sign, name and layout.
 func parseTag(text string) *tag {
 	t := &tag{name: strings.Replace(normalizeName(text), "……", "^", 1)} // Chinese input methods type …… for ^
 	if t.name != "" && strings.Contains("#^/", t.name[:1]) {

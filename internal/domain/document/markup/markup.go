@@ -115,6 +115,7 @@ func (c *compiler) pageLayout() docx.Page {
 	return p
 }
 
+// buildSection returns the document's section: its body, page layout, header and footer. The default footer is the page number.
 func (c *compiler) buildSection() docx.Section {
 	p, n := c.pageLayout(), strconv.Itoa
 	size := docx.New("w:pgSz", "w:w", n(p.Width), "w:h", n(p.Height))
@@ -151,7 +152,7 @@ func (c *compiler) buildStyles() *docx.Node {
 // fonts are the names of the fonts that the option font takes.
 var fonts = map[string]string{"小标宋": "方正小标宋简体", "仿宋": "仿宋_GB2312", "黑体": "黑体", "楷体": "楷体", "宋体": "宋体"}
 
-// fontTable names substitutes for the two fonts that a computer may lack.
+// fontTable returns the Word font table, which names substitutes for the two fonts that a computer may lack.
 func fontTable() *docx.Node {
 	font := func(name, other string) *docx.Node {
 		return docx.New("w:font", "w:name", fonts[name]).Add(docx.Val("w:altName", other), docx.Val("w:charset", "86"), docx.Val("w:family", "roman"))

@@ -43,6 +43,7 @@ func (c *compiler) compileParagraph(line string, defaults options) *docx.Node {
 
 var inlineMarks = regexp.MustCompile(`\*\*|__|%PAGE%|%NUMPAGES%`)
 
+// formatParagraph builds a Word paragraph from a text with inline marks: ** for bold, __ for underline, and page number fields.
 func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 	p := docx.New("w:p").Add(docx.Merge(c.paragraphProps(o), docx.New("w:pPr").Add(c.runProps(o))))
 	o = maps.Clone(o)
@@ -66,6 +67,7 @@ func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 	return p
 }
 
+// runProps returns the Word run properties (w:rPr) for the options. An unknown font fails the compilation.
 func (c *compiler) runProps(o options) *docx.Node {
 	props := docx.New("w:rPr")
 	if o.has("font") {
@@ -90,7 +92,8 @@ func (c *compiler) runProps(o options) *docx.Node {
 	return props
 }
 
-// paragraphProps gives lines an exact height, 1.5 times the size by default, so that pages break alike whatever fonts a computer has.
+// paragraphProps returns the Word paragraph properties (w:pPr) for the options. Lines get an exact height, by default 1.5 times the
+// font size, so that pages break alike whatever fonts a computer has.
 func (c *compiler) paragraphProps(o options) *docx.Node {
 	props, spacing, indent := docx.New("w:pPr"), docx.New("w:spacing"), docx.New("w:ind")
 	set := func(n *docx.Node, attr, option string, unit float64) {

@@ -53,6 +53,7 @@ func (c *compiler) endTable() {
 	c.table = nil
 }
 
+// compileTableLine adds a source line to the current table row, and compiles the row when a line ends with |.
 func (c *compiler) compileTableLine(line string) {
 	t := c.table
 	if t.row == "" && !strings.HasPrefix(line, "|") {

@@ -21,7 +21,7 @@ type Robots interface {
 func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
 	choice := parcels[0].Choice
 	errs := rateLimit{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
-	if refusal, known := lastAnswer(errs); known && choice.URL != "" {
+	if refusal, known := lastRobotResponse(errs); known && choice.URL != "" {
 		_ = robots.NoteRobot(context.WithoutCancel(ctx), choice.URL, refusal, now()) // the next message says it again
 	}
 	return errs
@@ -56,7 +56,7 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 
 // lastRobotResponse returns a chat robot's last final response among the results of sending: why it refused the message, or "" if
 // it accepted it. known is false if every result is a temporary error.
-func lastAnswer(errs []error) (refusal string, known bool) {
+func lastRobotResponse(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
 		if err == nil {
 			refusal, known = "", true

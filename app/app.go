@@ -196,7 +196,7 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 		names[c.Kind] = c.Name
 	}
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		Catalog: a.kinds.all(), KeepAudit: cfg.KeepAudit()})
+		Catalog: a.kinds.all(), KeepAudit: cfg.AuditRetention()})
 	if err != nil {
 		return nil, err
 	}

@@ -61,7 +61,7 @@ func (l *fallbackSweep) job() jobs.Job {
 // sweepIfNeeded runs the detectors if nobody has run them for too long, and when the engine goes down or comes back.
 func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error {
 	at, err := l.loadLastSweepTime(ctx)
-	if err != nil || !l.hasEngineStatusChanged(ctx) && !w.isDue(at, time.Now()) {
+	if err != nil || !l.pingEngineForChange(ctx) && !w.isDue(at, time.Now()) {
 		return err
 	}
 	l.log.WarnContext(ctx, "no worker has looked for what stands still: this server does")
@@ -73,7 +73,7 @@ func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error 
 }
 
 // pingEngineForChange pings the engine, updates l.down and reports whether it has changed.
-func (l *fallbackSweep) hasEngineStatusChanged(running context.Context) bool {
+func (l *fallbackSweep) pingEngineForChange(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
 	was := l.down

@@ -124,7 +124,7 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 		return fmt.Errorf("files at %s: %w", c.cfg.BlobURL, err)
 	}
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
-	if err := filestore.Try(ctx, bucket); err != nil { // all else works without it
+	if err := filestore.Probe(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
 	c.blobs = servedBlobs{filestore.Blobs{Bucket: bucket}}

@@ -78,7 +78,7 @@ func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
 				return s.probe, err
 			}
 		}
-		if err := filestore.Try(context.WithoutCancel(ctx), s.bucket); err != nil {
+		if err := filestore.Probe(context.WithoutCancel(ctx), s.bucket); err != nil {
 			return s.probe, err
 		}
 		s.probed, s.probe = began, opsapi.FilesFigures{TookMS: s.now().Sub(began).Milliseconds()}
@@ -99,7 +99,7 @@ func (s *storage) filesDir() string {
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	return callUntilDone(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
 		add := func(place, title, dir string) {
-			if free, size, err := backupfile.Space(dir); err == nil {
+			if free, size, err := backupfile.DiskSpace(dir); err == nil {
 				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})
 			} else if !errors.Is(err, fs.ErrNotExist) {
 				failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: dir, Err: err})

@@ -74,7 +74,7 @@ func (t instruments) requestObserver() func(server.Answered) {
 	if t.measures == nil {
 		return nil
 	}
-	return func(r server.Answered) { t.measures.Answered(r.Method, r.Route, r.Status, r.Took, r.Stream) }
+	return func(r server.Answered) { t.measures.RecordRequest(r.Method, r.Route, r.Status, r.Took, r.Stream) }
 }
 
 // serveMetrics serves the metrics and the readiness probe, if configured. They have their own listener, because neither is public.

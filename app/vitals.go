@@ -27,12 +27,12 @@ func (vitals) Queues() []opsapi.Queue {
 }
 
 // QueueStats returns the backlog and the pollers for each task type of a queue.
-func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) {
+func (v vitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, error) {
 	m := v.cases
 	if queue == worker.Sweeps {
 		m = v.sweeps
 	}
-	known, err := m.Lanes(ctx, queue)
+	known, err := m.QueueStats(ctx, queue)
 	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
 		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken), Versions: l.Versions}

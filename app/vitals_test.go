@@ -42,7 +42,7 @@ func TestVitals_NoEngine(t *testing.T) {
 	_, err := v.Engine(ctx)
 	require.Error(t, err)
 	for _, q := range v.Queues() {
-		_, err := v.Lanes(ctx, q.Name)
+		_, err := v.QueueStats(ctx, q.Name)
 		require.Error(t, err, q.Name)
 	}
 	f, err := v.Database(t.Context())

@@ -196,7 +196,7 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
 		order, advised := cutAdvice(sentence)
-		if len(s.off) > 0 && len(s.pendingDays) == 0 && s.endsAt(order) {
+		if len(s.off) > 0 && len(s.pendingDays) == 0 && s.isUnrelated(order) {
 			rest = sentences[i:]
 			break
 		}
@@ -237,8 +237,8 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 	return rest, nil
 }
 
-// endsAt reports whether a sentence is about something else: another matter, or days off that are not this holiday's.
-func (s *section) endsAt(sentence string) bool {
+// isUnrelated reports whether a sentence is about something else: another matter, or days off that are not this holiday's.
+func (s *section) isUnrelated(sentence string) bool {
 	if otherMatter.MatchString(sentence) && noticeDay.MatchString(sentence) {
 		return true
 	}

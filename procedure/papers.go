@@ -12,8 +12,8 @@ type Paper struct {
 	ID    string `json:"id"`
 }
 
-// Papers returns the attachments that a form's fields name, ordered by field. An unreadable form has none.
-func (p Procedure) Papers(form json.RawMessage) (papers []Paper) {
+// Attachments returns the attachments that a form's fields name, ordered by field. An unreadable form has none.
+func (p Procedure) Attachments(form json.RawMessage) (papers []Paper) {
 	var ui struct{ Widgets map[string]string }
 	var fields map[string]json.RawMessage
 	if p.Definition == "" || json.Unmarshal(p.UI, &ui) != nil || json.Unmarshal(form, &fields) != nil {
@@ -24,7 +24,7 @@ func (p Procedure) Papers(form json.RawMessage) (papers []Paper) {
 			var rows []json.RawMessage
 			_ = json.Unmarshal(fields[field], &rows) // only the server writes a table
 			for _, row := range rows {
-				papers = append(papers, p.Papers(row)...)
+				papers = append(papers, p.Attachments(row)...)
 			}
 		}
 		var ids []string

@@ -127,7 +127,7 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 				missing := shortfall(test.Ratio.Least(all), yes)
 				n.Yes, n.YesForCertainty = max(n.Yes, missing), max(n.YesForCertainty, missing)
 			default:
-				n.Yes = max(n.Yes, test.Ratio.leastAdded(yes, participants))
+				n.Yes = max(n.Yes, test.Ratio.minAddedToPass(yes, participants))
 				n.YesForCertainty = max(n.YesForCertainty, shortfall(test.Ratio.Least(all), yes))
 			}
 		}
@@ -146,9 +146,9 @@ func shortfall(least, have int64) int64 {
 	return max(0, least-have)
 }
 
-// leastAdded returns the smallest k for which part+k of whole+k is OK, or Unreachable:
+// minAddedToPass returns the smallest k for which part+k of whole+k is OK, or Unreachable:
 // with k added to both sides, k×(Den−Num) must reach Num×whole − Den×part.
-func (r Ratio) leastAdded(part, whole int64) int64 {
+func (r Ratio) minAddedToPass(part, whole int64) int64 {
 	if r.OK(part, whole) {
 		return 0
 	}

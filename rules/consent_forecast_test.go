@@ -114,9 +114,9 @@ func TestLeastAddedIsTheFirstThatPasses(t *testing.T) {
 				break
 			}
 		}
-		require.Equal(t, want, r.leastAdded(part, whole), "%s of %d/%d", r, part, whole)
+		require.Equal(t, want, r.minAddedToPass(part, whole), "%s of %d/%d", r, part, whole)
 	})
-	require.Equal(t, int64(Unreachable), Ratio{Num: math.MaxInt64 - 1, Den: math.MaxInt64}.leastAdded(0, 9))
+	require.Equal(t, int64(Unreachable), Ratio{Num: math.MaxInt64 - 1, Den: math.MaxInt64}.minAddedToPass(0, 9))
 }
 
 // TestNeedsAgainstEveryChoiceOfVoters lets every choice of the entries that do not take

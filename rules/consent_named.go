@@ -24,8 +24,8 @@ func source278(text string) Source {
 	return Source{Article: "民法典第二百七十八条", Text: text, Tag: TextRead}
 }
 
-// sourceSeed75 returns the source of the 75% rules: a policy article's advice, whose interpretation is a product default.
-func sourceSeed75(text string) Source {
+// sourceOf75PercentRule returns the source of the 75% rules: a policy article's advice, whose interpretation is a product default.
+func sourceOf75PercentRule(text string) Source {
 	return Source{Article: "政策文章的建议，不是法律规定；读法为本平台设定", Text: text, Tag: Default}
 }
 
@@ -50,13 +50,13 @@ func ConsentRules() []ConsentRule {
 		{
 			ID: "seed75.of_all", Title: "全体四分之三以上同意", Counting: everyUnit, Silent: SilentAbsent,
 			Text:    "重大改造项目经清册全体的75%以上同意后实施。这是政策建议，不是法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
-			Sources: []Source{sourceSeed75("重大改造项目由居民投票，75%以上居民同意后实施；按字面以清册全体为基数")},
+			Sources: []Source{sourceOf75PercentRule("重大改造项目由居民投票，75%以上居民同意后实施；按字面以清册全体为基数")},
 			Tests:   []ConsentTest{consentTest(Heads, Everybody, AtLeast3of4)},
 		},
 		{
 			ID: "seed75.of_participating", Title: "参与者四分之三以上同意", Counting: everyUnit, Silent: SilentAbsent,
 			Text:    "重大改造项目经参与表决者的75%以上同意后实施。这是政策建议，不是法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
-			Sources: []Source{sourceSeed75("以参与表决者为基数；另可要求参与者超过全体的半数")},
+			Sources: []Source{sourceOf75PercentRule("以参与表决者为基数；另可要求参与者超过全体的半数")},
 			Tests:   []ConsentTest{participatingQuorum, consentTest(Heads, Participants, AtLeast3of4)},
 		},
 		{

@@ -15,7 +15,7 @@ func (e Election) Tally(ballots []Ballot) CountSheet {
 		}
 	}
 	for _, b := range ballots {
-		all := e.voidsAll(b)
+		all := e.isWhollyVoid(b)
 		for i, c := range e.Contests {
 			s.Offices[i].addMarks(uniqueNames(b[c.Office]), c.Seats, all)
 		}
@@ -46,7 +46,7 @@ func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 
 // isWhollyVoid reports whether the local rule voids the whole ballot paper, because it marks too many names for one office or the
 // same name for two.
-func (e Election) voidsAll(b Ballot) bool {
+func (e Election) isWhollyVoid(b Ballot) bool {
 	for i, c := range e.Contests {
 		if e.Rule.OvermarkVoidsAll && int64(len(uniqueNames(b[c.Office]))) > c.Seats {
 			return true

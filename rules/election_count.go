@@ -99,7 +99,7 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 	if err := e.validate(); err != nil {
 		return ElectionResult{}, err
 	}
-	if err := e.sheetCheck().findFaults(s).firstError(); err != nil {
+	if err := e.newSheetCheck().findFaults(s).firstError(); err != nil {
 		return ElectionResult{}, err
 	}
 	r := ElectionResult{Next: NextAnew}
@@ -109,7 +109,7 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 		}
 		return r, nil
 	}
-	c := seating{e: e, check: e.sheetCheck(), elects: elects, cast: e.Rule.Basis.turnoutOf(s), revotes: revotes}
+	c := seating{e: e, check: e.newSheetCheck(), elects: elects, cast: e.Rule.Basis.turnoutOf(s), revotes: revotes}
 	if e.Second {
 		c.cast = s.Returned // the law says 已投选票: those of this ballot
 	}

@@ -232,7 +232,7 @@ func (r Revote) readSheet(k sheetCheck, s CountSheet) ([]Votes, error) {
 	}
 	votes := slices.Clone(s.Offices[0].Votes)
 	named := func(v Votes) bool { return slices.Contains(r.Names, v.Name) }
-	if len(votes) != len(r.Names) || !allVotes(votes, named) {
+	if len(votes) != len(r.Names) || !allVotesMatch(votes, named) {
 		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行", r.Office.Label(), joinNames(r.Names))
 	}
 	sortByVotes(votes)

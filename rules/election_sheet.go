@@ -77,10 +77,10 @@ func (e Election) Check(s CountSheet) []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{toFault(err)}
 	}
-	return e.sheetCheck().findFaults(s)
+	return e.newSheetCheck().findFaults(s)
 }
 
-func (e Election) sheetCheck() sheetCheck {
+func (e Election) newSheetCheck() sheetCheck {
 	return sheetCheck{
 		contests: e.Contests, voters: e.Voters, who: "选民名单上", roll: lawCommittee + "第十七条",
 		turnout: lawCommittee + "第十九条", marks: countingRules,
@@ -99,7 +99,7 @@ type sheetCheck struct {
 // findFaults returns the numbers on the sheet that are impossible, and those that void the vote.
 func (k sheetCheck) findFaults(s CountSheet) faults {
 	var f faults
-	if !s.isPlausible() {
+	if !s.hasCountsInRange() {
 		f.add(CodeSheetNumber, "", "", "计票单上有负数，或者大得不可能的数")
 		return f // nothing can be compared with such numbers
 	}
@@ -160,7 +160,7 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 }
 
 // hasCountsInRange reports whether every number on the sheet is between 0 and maxCount.
-func (s CountSheet) isPlausible() bool {
+func (s CountSheet) hasCountsInRange() bool {
 	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= maxCount }
 	if !ok(s.SignedIn, s.Issued, s.Returned) {
 		return false

@@ -43,7 +43,7 @@ func namesOf(votes []Votes) []string {
 	return names
 }
 
-func allVotes(votes []Votes, is func(Votes) bool) bool {
+func allVotesMatch(votes []Votes, is func(Votes) bool) bool {
 	return len(filterVotes(votes, is)) == len(votes)
 }
 

@@ -131,16 +131,16 @@ func setsTarget(parts []string, measure string) bool {
 		rest = strings.TrimLeftFunc(rest, func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) }) // 下载 APP 达到
 		for _, end := range []string{"人数", "数量", "率", "量", "数"} {
 			if of, ok := strings.CutPrefix(rest, end); ok {
-				_, ok = cutAny(of, targetMarkers)
+				_, ok = cutAnyPrefix(of, targetMarkers)
 				return ok || startsWithNumber(of)
 			}
 		}
-		number, ok := cutAny(rest, targetVerbs)
+		number, ok := cutAnyPrefix(rest, targetVerbs)
 		return ok && startsWithNumber(number)
 	})
 }
 
-func cutAny(text string, words []string) (string, bool) {
+func cutAnyPrefix(text string, words []string) (string, bool) {
 	for _, w := range words {
 		if rest, ok := strings.CutPrefix(text, w); ok {
 			return rest, true

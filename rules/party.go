@@ -115,7 +115,7 @@ func (e PartyElection) Faults() []Fault {
 	return f
 }
 
-func (e PartyElection) sheetCheck() sheetCheck {
+func (e PartyElection) newSheetCheck() sheetCheck {
 	return sheetCheck{
 		contests: []Contest{{Office: PartyMember, Seats: e.Seats}}, voters: e.Due, who: "应到会", roll: lawParty, turnout: lawParty, marks: lawParty,
 	}
@@ -126,7 +126,7 @@ func (e PartyElection) Check(s CountSheet) []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{toFault(err)}
 	}
-	return e.sheetCheck().findFaults(s)
+	return e.newSheetCheck().findFaults(s)
 }
 
 // Count computes the result of the election from its count sheet. revotes are the sheets of the re-votes held so far, in order. It
@@ -135,7 +135,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	if err := e.validate(); err != nil {
 		return PartyResult{}, err
 	}
-	if err := e.sheetCheck().findFaults(s).firstError(); err != nil {
+	if err := e.newSheetCheck().findFaults(s).firstError(); err != nil {
 		return PartyResult{}, err
 	}
 	r := PartyResult{Elected: []string{}, Open: e.Seats, Next: NextAnew}
@@ -146,7 +146,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 		return r, nil
 	}
 	elected, confirm := e.findMajorities(s, &r)
-	c := seating{check: e.sheetCheck(), revotes: revotes}
+	c := seating{check: e.newSheetCheck(), revotes: revotes}
 	sure, tied := splitAtSeats(elected, e.Seats)
 	in, ok := c.breakTies(PartyMember, sure, tied, e.Seats)
 	if err := c.revoteError(); err != nil {

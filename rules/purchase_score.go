@@ -67,9 +67,9 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 		price.Mul(price, big.NewRat(s.Price, 100))
 		e.total = new(big.Rat).Add(price, rest)
 		e.Evaluated = e.evaluated.RatString()
-		e.Price, e.PriceShown = exactAndShown(price)
-		e.Other, e.OtherShown = exactAndShown(rest)
-		e.Total, e.TotalShown = exactAndShown(e.total)
+		e.Price, e.PriceShown = formatExactAndRounded(price)
+		e.Other, e.OtherShown = formatExactAndRounded(rest)
+		e.Total, e.TotalShown = formatExactAndRounded(e.total)
 		if s.Rounded {
 			e.total.SetString(e.TotalShown)
 		}
@@ -88,7 +88,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 }
 
 // formatExactAndRounded formats r as an exact fraction, and with two decimals.
-func exactAndShown(r *big.Rat) (exact, shown string) { return r.RatString(), r.FloatString(2) }
+func formatExactAndRounded(r *big.Rat) (exact, shown string) { return r.RatString(), r.FloatString(2) }
 
 // Tied returns the groups of bidders that share a rank. The purchase document says how to order them; if it does not, lots are drawn
 // (令87 art. 68).

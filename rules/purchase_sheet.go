@@ -136,7 +136,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 		}
 	}
 	if len(f) == 0 {
-		s.checkObjective(&f, sheets, again)
+		s.checkObjectiveMarks(&f, sheets, again)
 	}
 	return f
 }
@@ -158,7 +158,7 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 }
 
 // checkObjectiveMarks adds a fault to f where experts gave one bidder different marks for an objective criterion.
-func (s Scoring) checkObjective(f *faults, sheets []ScoreSheet, again string) {
+func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again string) {
 	for i, c := range s.Criteria {
 		given := map[string]int64{}
 		for _, sheet := range sheets {

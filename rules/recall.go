@@ -40,14 +40,14 @@ func (r Recall) checkSheet(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
 		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}
 	}
-	check := r.Ballot().sheetCheck()
+	check := r.Ballot().newSheetCheck()
 	check.turnout = lawCommittee + "第二十条"
 	f := check.findFaults(s)
 	if len(f) > 0 {
 		return f
 	}
 	votes := s.Offices[0].Votes
-	if len(votes) != len(r.Members) || !allVotes(votes, func(v Votes) bool { return slices.Contains(r.Members, v.Name) }) {
+	if len(votes) != len(r.Members) || !allVotesMatch(votes, func(v Votes) bool { return slices.Contains(r.Members, v.Name) }) {
 		f.add(CodeSheetNames, Recalled, "", "计票单上的人与被罢免的人不一致：%s", joinNames(r.Members))
 	}
 	return f

@@ -21,7 +21,7 @@ import (
 )
 
 // newSchemaRegistry returns the registry of OpenAPI schemas, with the names and aliases that the modules declare.
-func newRegistry(modules []module.Module) huma.Registry {
+func newSchemaRegistry(modules []module.Module) huma.Registry {
 	prefixes := map[string]string{rest.PackageOf[procedure.Procedure](): "Procedure", rest.PackageOf[calendar.Calendar](): "Calendar"}
 	names := map[reflect.Type]string{}
 	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string {
@@ -124,7 +124,7 @@ func Document(modules []module.Module) ([]byte, error) { return documentAt(rest.
 
 // documentAt returns the OpenAPI document for a site, which may have a base path.
 func documentAt(site rest.Site, modules []module.Module) ([]byte, error) {
-	s, err := newWithRoutes(Options{Modules: modules}, newRegistry(modules))
+	s, err := newWithRoutes(Options{Modules: modules}, newSchemaRegistry(modules))
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ type openapiReply struct {
 	Body        json.RawMessage
 }
 
-func (s *Server) openapi(context.Context, *rest.None) (*openapiReply, error) {
+func (s *Server) getOpenAPIDocument(context.Context, *rest.None) (*openapiReply, error) {
 	raw, err := s.document()
 	return &openapiReply{ContentType: "application/json", Body: raw}, err
 }

@@ -22,7 +22,7 @@ const pingTimeout = 2 * time.Second
 
 // buildHandler builds the middleware chain, outermost first.
 func (s *Server) buildHandler() http.Handler {
-	s.gin.NoRoute(s.noRoute)
+	s.gin.NoRoute(s.serveConsoleOr404)
 	s.gin.NoMethod(func(g *gin.Context) {
 		rest.NewProblem(http.StatusMethodNotAllowed, "route.method", "此地址不支持这种操作。").Write(g.Writer)
 	})
@@ -172,7 +172,7 @@ func (c *recordingWriter) Flush() {
 }
 
 // serveConsoleOr404 serves the console for a path without a route. It responds with 404 below /api/, or if there is no console.
-func (s *Server) noRoute(g *gin.Context) {
+func (s *Server) serveConsoleOr404(g *gin.Context) {
 	if s.Console == nil || strings.HasPrefix(g.Request.URL.Path, "/api/") {
 		rest.NewProblem(http.StatusNotFound, "route.not_found", "没有这个地址。").Write(g.Writer)
 		return

@@ -18,6 +18,6 @@ func (s *Server) routes() []rest.Route {
 		rest.Post("/clock/jump", "jump", policy.Policy{Who: policy.SignedIn, Object: policy.DemoOnly}, "快进（演示）", rest.Once(s.jumpClock)),
 		rest.Get("/stream", "stream", access.Sees, "实时更新", rest.Bind(s.stream)).
 			Described("见 docs/api.md。"),
-		rest.Get("/openapi.json", "openapi", access.Public, "接口文档", rest.Bind(s.openapi)),
+		rest.Get("/openapi.json", "openapi", access.Public, "接口文档", rest.Bind(s.getOpenAPIDocument)),
 	}
 }

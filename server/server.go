@@ -120,7 +120,7 @@ func New(o Options) (*Server, error) {
 	if err := o.validate(); err != nil {
 		return nil, err
 	}
-	s, err := newWithRoutes(o, rest.RequestsOnly{Registry: newRegistry(o.Modules)})
+	s, err := newWithRoutes(o, rest.RequestsOnly{Registry: newSchemaRegistry(o.Modules)})
 	if err != nil {
 		return nil, err
 	}

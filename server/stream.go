@@ -120,7 +120,7 @@ type liveStream struct {
 // run replays the changes after the ID from, unless it is negative. It then sends updates and heartbeats until the subscription,
 // the session or ctx ends.
 func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
-	if err := l.out.comment("ok"); err != nil {
+	if err := l.out.writeComment("ok"); err != nil {
 		return err
 	}
 	if from >= 0 {
@@ -130,7 +130,7 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 		}
 		restored := slices.ContainsFunc(missed, func(c record.Change) bool { return c.Type == record.Restored })
 		if len(missed) == maxReplayed || restored {
-			if err := l.out.event(0, "resync", struct{}{}); err != nil {
+			if err := l.out.writeEvent(0, "resync", struct{}{}); err != nil {
 				return err
 			}
 		}
@@ -152,7 +152,7 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 				return nil
 			}
 			if n.clock != nil {
-				if err := l.out.event(0, "clock", n.clock); err != nil {
+				if err := l.out.writeEvent(0, "clock", n.clock); err != nil {
 					return err
 				}
 				continue
@@ -167,7 +167,7 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 				return err // the session has ended
 			}
 			l.who = who
-			if err := l.out.comment("beat"); err != nil {
+			if err := l.out.writeComment("beat"); err != nil {
 				return err
 			}
 		case <-ctx.Done():
@@ -181,7 +181,7 @@ func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, a
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
 		l.last = max(l.last, incidents)
-		if err := l.out.event(l.last, "incidents", StreamIncidents{ID: incidents}); err != nil {
+		if err := l.out.writeEvent(l.last, "incidents", StreamIncidents{ID: incidents}); err != nil {
 			return err
 		}
 	}
@@ -198,7 +198,7 @@ func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, a
 			continue
 		}
 		l.last = max(l.last, c.ID)
-		if err := l.out.event(l.last, "change", c); err != nil {
+		if err := l.out.writeEvent(l.last, "change", c); err != nil {
 			return err
 		}
 		l.countsStale = true
@@ -213,7 +213,7 @@ func (l *liveStream) sendCounts(ctx context.Context) error {
 		return err
 	}
 	l.countsStale = false
-	return l.out.event(0, "counts", counts)
+	return l.out.writeEvent(0, "counts", counts)
 }
 
 // splitIncidents removes the incident list's changes, which belong to no case, and returns the id of the last of
@@ -237,10 +237,12 @@ type eventWriter struct {
 	now func() time.Time
 }
 
-func (k eventWriter) comment(text string) error { return k.flush(fmt.Appendf(nil, ": %s\n\n", text)) }
+func (k eventWriter) writeComment(text string) error {
+	return k.writeAndFlush(fmt.Appendf(nil, ": %s\n\n", text))
+}
 
 // writeEvent sends one event with JSON data. An id of 0 is omitted.
-func (k eventWriter) event(id int64, name string, data any) error {
+func (k eventWriter) writeEvent(id int64, name string, data any) error {
 	raw, err := json.Marshal(data)
 	if err != nil {
 		return err
@@ -249,11 +251,11 @@ func (k eventWriter) event(id int64, name string, data any) error {
 	if id > 0 {
 		b = fmt.Appendf(b, "id: %d\n", id)
 	}
-	return k.flush(fmt.Appendf(b, "event: %s\ndata: %s\n\n", name, raw))
+	return k.writeAndFlush(fmt.Appendf(b, "event: %s\ndata: %s\n\n", name, raw))
 }
 
 // writeAndFlush sends b to the client within writeTimeout.
-func (k eventWriter) flush(b []byte) error {
+func (k eventWriter) writeAndFlush(b []byte) error {
 	// A writer that cannot set a deadline, as in a test, is not slow either.
 	if err := k.c.SetWriteDeadline(k.now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return err

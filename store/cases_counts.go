@@ -101,7 +101,7 @@ func storedCount(owners []owner, table string, counted condition) condition {
 	var kept []string
 	for _, o := range owners {
 		for _, x := range o.grant.KeptFrom {
-			kept = append(kept, KeptFromRole(x.Unit))
+			kept = append(kept, HiddenFromRole(x.Unit))
 		}
 		all = append(all, owner{o.match, record.Grant{Kinds: o.grant.Kinds}})
 	}

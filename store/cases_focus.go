@@ -36,13 +36,13 @@ func focusCondition(f record.Focus, now time.Time) (c condition, ok bool) {
 		return open.and(where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
 			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`, from, to, from, to)), true
 	case record.FocusSuspended:
-		return open.and(isSuspended()), true
+		return open.and(suspendedCondition()), true
 	case record.FocusStuck:
 		var kinds []ops.Kind
 		for _, cause := range record.StuckCauses() {
 			kinds = append(kinds, stuckKinds[cause]...)
 		}
-		return open.and(either([]condition{inIncident(kinds), isSuspended()})), true
+		return open.and(either([]condition{inIncident(kinds), suspendedCondition()})), true
 	}
 	kinds, ok := stuckKinds[f]
 	return open.and(inIncident(kinds)), ok
@@ -55,7 +55,7 @@ func soonBounds(now time.Time) (from, to int64) {
 
 const suspendedCase = `cases.body LIKE '%"suspended":{%'`
 
-func isSuspended() condition { return where(suspendedCase) }
+func suspendedCondition() condition { return where(suspendedCase) }
 
 // inIncident selects the cases that a live incident of one of some kinds affects.
 func inIncident(kinds []ops.Kind) condition {

@@ -8,9 +8,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// KeptFromRole returns the role of the holder row that marks a case as hidden from a unit. The row names no unit and no user, so it
+// HiddenFromRole returns the role of the holder row that marks a case as hidden from a unit. The row names no unit and no user, so it
 // makes the case visible to nobody.
-func KeptFromRole(unit string) string { return "kept_from:" + unit }
+func HiddenFromRole(unit string) string { return "kept_from:" + unit }
 
 // assignedToExcludedUnit holds if the community of the row «kept», or its successor, has held the case.
 const assignedToExcludedUnit = `EXISTS (SELECT 1 FROM units AS about
@@ -23,7 +23,7 @@ func notExcluded(exclusions []record.Exclusion, column string) condition {
 	var terms []record.Exclusion // without units
 	var roles [][]string
 	for _, x := range exclusions {
-		role := KeptFromRole(x.Unit)
+		role := HiddenFromRole(x.Unit)
 		x.Unit = ""
 		i := slices.Index(terms, x)
 		if i < 0 {

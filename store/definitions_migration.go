@@ -73,7 +73,7 @@ func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version 
 			return err
 		}
 		if row == nil {
-			_, err = s.newPrivateKey(tx, c.Number, filing)
+			_, err = s.createPrivateKey(tx, c.Number, filing)
 			return err
 		}
 		covered, err := db.Decode[[]string](row.Fields)

@@ -24,7 +24,7 @@ type edition struct {
 	catalogue []procedure.Procedure
 }
 
-func newPublished(compiled []procedure.Procedure) *publishedCache {
+func newPublishedCache(compiled []procedure.Procedure) *publishedCache {
 	p := &publishedCache{compiled: compiled}
 	p.last.Store(&edition{catalogue: compiled})
 	return p

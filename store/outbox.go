@@ -131,15 +131,15 @@ func (o *outbox) addNews(f *fold, e procedure.Event) error {
 		return fmt.Errorf("news of event %d: %w", e.Seq, err)
 	}
 	for _, m := range list {
-		if err := o.put(m); err != nil {
+		if err := o.addMessage(m); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// add collects all messages that an event causes. It does nothing on a nil outbox.
-func (o *outbox) add(f *fold, e procedure.Event) error {
+// addMessagesOf collects all messages that an event causes. It does nothing on a nil outbox.
+func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	if o == nil {
 		return nil
 	}
@@ -168,7 +168,7 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 				return err
 			}
 		}
-		if err := o.put(m); err != nil {
+		if err := o.addMessage(m); err != nil {
 			return err
 		}
 	}
@@ -182,14 +182,14 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 	if err != nil || !told {
 		return err
 	}
-	if err := o.put(m); err != nil {
+	if err := o.addMessage(m); err != nil {
 		return err
 	}
-	return o.putJoined(m, f.c.Joined)
+	return o.addForJoinedCases(m, f.c.Joined)
 }
 
-// putJoined repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
-func (o *outbox) putJoined(m notify.Message, numbers []string) error {
+// addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
+func (o *outbox) addForJoinedCases(m notify.Message, numbers []string) error {
 	for seen := []string{m.Case}; len(numbers) > 0; {
 		joined, err := o.cases(numbers)
 		if err != nil {
@@ -198,7 +198,7 @@ func (o *outbox) putJoined(m notify.Message, numbers []string) error {
 		seen, numbers = append(seen, numbers...), nil
 		for _, c := range joined {
 			if m, told := m.ForJoined(c.Case); told {
-				if err := o.put(m); err != nil {
+				if err := o.addMessage(m); err != nil {
 					return err
 				}
 				numbers = append(numbers, c.Joined...)
@@ -209,7 +209,7 @@ func (o *outbox) putJoined(m notify.Message, numbers []string) error {
 	return nil
 }
 
-func (o *outbox) put(m notify.Message) error {
+func (o *outbox) addMessage(m notify.Message) error {
 	row, err := newOutboxRow(m)
 	o.rows = append(o.rows, row)
 	return err

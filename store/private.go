@@ -69,7 +69,7 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 }
 
 // createPrivateKey generates and stores the key of a case. It returns nil if the form has no private fields, or the case has a key.
-func (s *Store) newPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*privateKey, error) {
+func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*privateKey, error) {
 	fields, retained, err := s.privateFields(tx, f)
 	if err != nil || len(fields) == 0 {
 		return nil, err

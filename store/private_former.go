@@ -68,7 +68,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	if err != nil || start.Filing == nil {
 		return err
 	}
-	k, err := s.newPrivateKey(tx, number, *start.Filing)
+	k, err := s.createPrivateKey(tx, number, *start.Filing)
 	if err != nil || k == nil {
 		return err
 	}

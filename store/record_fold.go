@@ -133,7 +133,7 @@ func (f *fold) apply(events []procedure.Event) error {
 		if err := h(f, e); err != nil {
 			return err
 		}
-		if err := f.outbox.add(f, e); err != nil {
+		if err := f.outbox.addMessagesOf(f, e); err != nil {
 			return err
 		}
 		f.c.Seq, f.c.ChangedAt = e.Seq, db.Clean(e.At)

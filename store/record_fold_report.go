@@ -52,7 +52,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 // hideFromUnit hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
 func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
-	f.addHolder(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
+	f.addHolder(procedure.Holder{Role: procedure.Role(HiddenFromRole(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
 	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {

@@ -53,7 +53,7 @@ var epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
 // dayNumber returns the number of days from epoch to a date.
 func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
-func dayOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
+func dayNumberOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
 
 // pauseSpan is a period in which the clock of a task was paused.
 type pauseSpan struct {
@@ -81,7 +81,7 @@ func formatPauses(list []pauseSpan, end time.Time) string {
 		if s.To != nil {
 			to = *s.To
 		}
-		days = append(days, fmt.Sprintf("%d-%d", dayOf(s.From), dayOf(to)))
+		days = append(days, fmt.Sprintf("%d-%d", dayNumberOf(s.From), dayNumberOf(to)))
 	}
 	return strings.Join(days, " ")
 }
@@ -98,11 +98,11 @@ func (f *fold) putSpell(row durationRow) {
 // putTaskSpell stores the spell of a task that has ended or was reopened.
 func (f *fold) putTaskSpell(t *taskDoc) {
 	row := durationRow{
-		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
+		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
 		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,
 	}
 	if t.ClosedAt != nil {
-		row.Closed, row.Silent = dayOf(*t.ClosedAt), t.State == record.TaskClosed
+		row.Closed, row.Silent = dayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
 		row.Late, row.Returned = t.Late || row.Silent, t.Back != ""
 		row.Stood = formatPauses(t.Stood, *t.ClosedAt)
 	}
@@ -118,7 +118,7 @@ func (f *fold) putLateHolderSpell(t *taskDoc, e procedure.Event) {
 
 // putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.
 func (f *fold) putWaitSpell(id, court string, from, to time.Time) {
-	f.putSpell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
+	f.putSpell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayNumberOf(from), Closed: dayNumberOf(to)})
 }
 
 // putPauseSpell stores the open pause of a clock that resumes or stops as a wait spell.

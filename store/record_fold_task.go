@@ -248,7 +248,7 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	f.putTaskSpell(t)
 	if p.Amends != nil {
 		f.c.Urgency = p.Amends.Urgency
-		if err := f.amend(e.Seq, p.Amends.Title); err != nil {
+		if err := f.noteCorrection(e.Seq, p.Amends.Title); err != nil {
 			return err
 		}
 		if err := f.reroute(*p.Amends); err != nil {
@@ -275,7 +275,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 		t := &it.value.Task
 		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may still be taken back.
 		laneEnded := t.Round+1 < latest.Round && !busy[t.Lane]
-		if (t.Lane == latest.Lane || laneEnded) && repeats(&latest.Task, t) {
+		if (t.Lane == latest.Lane || laneEnded) && isRepeatOf(&latest.Task, t) {
 			it.markDirty().Superseded = true
 		}
 	}
@@ -283,7 +283,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 }
 
 // isRepeatOf reports whether later is a later round of the task earlier, with the same people and the same outcome.
-func repeats(later, earlier *record.Task) bool {
+func isRepeatOf(later, earlier *record.Task) bool {
 	if later.Stage != earlier.Stage || later.Added != earlier.Added || later.Round <= earlier.Round {
 		return false
 	}
@@ -303,8 +303,8 @@ func disputedFields(fields json.RawMessage) []string {
 	return said.Disputed
 }
 
-// amend notes the event that carries a corrected form, and puts the new title on the case, its tasks and its copies.
-func (f *fold) amend(seq int64, title string) error {
+// noteCorrection notes the event that carries a corrected form, and puts the new title on the case, its tasks and its copies.
+func (f *fold) noteCorrection(seq int64, title string) error {
 	f.c.Amended = append(f.c.Amended, seq)
 	if title == f.c.Title {
 		return nil

@@ -48,9 +48,9 @@ func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, befo
 	return r, nil
 }
 
-// renameEscalation adds procedure.UnitNames to an escalation if the superior's unit or the holder's has ever been renamed. The workflow
+// addUnitNamesToEscalation adds procedure.UnitNames to an escalation if the superior's unit or the holder's has ever been renamed. The workflow
 // knows the names of the day on which the stage opened.
-func renameEscalation(tx *gorm.DB, e *procedure.Event) error {
+func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Reminded
 	if json.Unmarshal(e.Data, &p) != nil || p.To == nil {
 		return nil

@@ -91,7 +91,7 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 // encryptFiling creates the key of a numbered case's private fields, writes the number and digest into the row of its command, and
 // returns the form with those fields encrypted.
 func (s *Store) encryptFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
-	key, err := s.newPrivateKey(tx, c.Case, *c.Filing)
+	key, err := s.createPrivateKey(tx, c.Case, *c.Filing)
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 			case e.Type == procedure.NoticePosted:
 				err = s.completeNotice(tx, e, p.list[:i], p.list[i+1:])
 			case e.Type == procedure.TaskReminded:
-				err = renameEscalation(tx, e)
+				err = addUnitNamesToEscalation(tx, e)
 			case e.Type == procedure.BallotCounted:
 				err = completeBallotCount(tx, e)
 			case e.Type == procedure.RegisterEntered:

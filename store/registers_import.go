@@ -71,7 +71,7 @@ func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.Im
 	digest, err := s.keyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
-		if number := normalDocument(row.Number); number != "" {
+		if number := normalizeDocumentNumber(row.Number); number != "" {
 			values[keyMember] = digest(number)
 		}
 		return values

@@ -61,11 +61,11 @@ func documentNumber(value json.RawMessage) string {
 	if json.Unmarshal(value, &text) != nil {
 		return ""
 	}
-	return normalDocument(text)
+	return normalizeDocumentNumber(text)
 }
 
 // normalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or "" if it is neither.
-func normalDocument(text string) string {
+func normalizeDocumentNumber(text string) string {
 	if code, valid := identity.CreditCode(text); valid {
 		return code
 	}

@@ -47,9 +47,9 @@ func ByTwoKeys(owner func(string, string) string) func([]string) string {
 	return func(key []string) string { return owner(key[0], key[1]) }
 }
 
-// WipeReplaced makes the next start rewrite an SQLite file, whose unused pages keep replaced values. On PostgreSQL that would lock the
+// ScheduleWipe makes the next start rewrite an SQLite file, whose unused pages keep replaced values. On PostgreSQL that would lock the
 // tables against the running programs, so it is left to the operator.
-func (s *Store) WipeReplaced(ctx context.Context) error {
+func (s *Store) ScheduleWipe(ctx context.Context) error {
 	if s.db.Postgres() {
 		return nil
 	}

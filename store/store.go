@@ -101,7 +101,7 @@ func Unopened() *Store { return newStore(&db.DB{}, Options{}) }
 
 func newStore(d *db.DB, o Options) *Store {
 	s := &Store{
-		reads: &Reader{db: d.Reader, safe: &rolls.Safe{}, kinds: o.Kinds, intakes: o.Intakes, published: newPublished(o.Catalog)},
+		reads: &Reader{db: d.Reader, safe: &rolls.Safe{}, kinds: o.Kinds, intakes: o.Intakes, published: newPublishedCache(o.Catalog)},
 		db:    d, now: o.Now, keepAudit: o.KeepAudit,
 	}
 	s.appends = newAppendWriter(s.appendTracedBatch)

@@ -46,7 +46,7 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	notices, err := b.CaseNotices(t.Context(), s.Number)
 	require.NoError(t, err)
 	require.Len(t, notices, 1)
-	require.Equal(t, consent.PaperRoll, notices[0].What)
+	require.Equal(t, consent.NoticeRoll, notices[0].What)
 	require.Equal(t, calendar.Days(15), *notices[0].Least, "as the figures of the case say")
 	require.Equal(t, "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", notices[0].Basis.Text)
 	waits, err := b.CaseWaits(t.Context(), s.Number)

@@ -123,7 +123,7 @@ func testClaimDropped(t *testing.T, b storetest.Bundle) {
 	list := claim(t, b, tick())
 	require.Len(t, list, 1)
 	require.Equal(t, "XW-ZR-2026-002", list[0].Case)
-	d := stateOf(t, b, notify.ID("XW-ZR-2026-001.2", "li", notify.Mail))
+	d := stateOf(t, b, notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail))
 	require.Equal(t, notify.Dropped, d.State)
 	require.Equal(t, "这一步已经结束，不再发送", d.Reason)
 }
@@ -205,13 +205,13 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 		return numbers
 	}
 	require.Equal(t, []string{"XW-ZR-2026-001", "XW-ZR-2026-002", "XW-ZR-2026-003"}, cases())
-	require.NoError(t, b.MarkMessageRead(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
+	require.NoError(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
 	require.Equal(t, []string{"XW-ZR-2026-002", "XW-ZR-2026-003"}, cases(), "who has read it in the platform knows")
 	s := storetest.NewScript("XW-ZR-2026-002")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 3)))
 	storetest.AppendAll(t, b, s)
 	require.Equal(t, []string{"XW-ZR-2026-003"}, cases(), "it is done")
-	id := notify.ID("XW-ZR-2026-003.2", "li", notify.Mail)
+	id := notify.DeliveryID("XW-ZR-2026-003.2", "li", notify.Mail)
 	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-001", id, storetest.Now), notifystore.CodeDelivery)
 	require.NoError(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now))
 	require.Empty(t, cases())

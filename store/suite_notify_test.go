@@ -140,7 +140,7 @@ func testFanOut(t *testing.T, b storetest.Bundle) {
 	d := page.Items[0]
 	require.Equal(t, "新待办：养老服务 统计表进社区 𠮷", d.Subject)
 	require.Contains(t, d.Text, "示例-li，您有一件新待办：XW-ZR-2026-001「养老服务\t统计表进社区 𠮷」的「形式审查」，2026年9月4日（周五） 10:00到期。")
-	require.Equal(t, notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), d.ID)
+	require.Equal(t, notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.InApp), d.ID)
 	require.Equal(t, storetest.Now.UTC(), *d.SentAt)
 
 	f = fanOut(t, b, tick())
@@ -284,7 +284,7 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at))
 	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at.Add(time.Hour)), "again")
 	storetest.Refused(t, b.MarkMessageRead(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
-	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
+	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
 	all, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)

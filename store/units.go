@@ -255,15 +255,15 @@ func auditUnit(tx *gorm.DB, old, now UnitRow) error {
 	d.Changes = AppendChange(d.Changes, "名称", old.plainName(), now.plainName())
 	d.Changes = AppendChange(d.Changes, "层级", old.Level, now.Level)
 	d.Changes = AppendChange(d.Changes, "上级单位", old.Parent, now.Parent)
-	d.Changes = AppendChange(d.Changes, "状态", DescribeUse(old.Disabled), DescribeUse(now.Disabled))
+	d.Changes = AppendChange(d.Changes, "状态", EnabledLabel(old.Disabled), EnabledLabel(now.Disabled))
 	if len(d.Changes) == 0 {
 		return nil
 	}
 	return Audit(tx, d)
 }
 
-// DescribeUse returns the word of the audit log for an enabled or disabled unit or account.
-func DescribeUse(disabled bool) string {
+// EnabledLabel returns the word of the audit log for an enabled or disabled unit or account.
+func EnabledLabel(disabled bool) string {
 	if disabled {
 		return "停用"
 	}

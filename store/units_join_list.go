@@ -59,7 +59,7 @@ func (o *Reorganiser) requireNoRevision() error {
 // adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the street's newest, so
 // that no later item gets one of those numbers.
 func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
-	v, err := o.nextList(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
+	v, err := o.allocateListVersion(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 		return nil
 	}
 	newest := theirs[len(theirs)-1]
-	v, err := o.nextList(newest, "列入"+o.Before[o.Unit].Name+"已经准入的事项")
+	v, err := o.allocateListVersion(newest, "列入"+o.Before[o.Unit].Name+"已经准入的事项")
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 }
 
 // allocateListVersion allocates and returns a new version of the district's list, without items, numbered higher than after.
-func (o *Reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
+func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
 	n, err := nextCounterValue(o.TX, o.To, listCounter, year)

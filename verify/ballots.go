@@ -129,7 +129,7 @@ func (v *recount) sumBallots() {
 // checkRoll compares the roll with its published fingerprint and totals.
 func (v *recount) checkRoll() {
 	v.begin(rollMasked, rollTotal)
-	print := hex.EncodeToString(v.mask.Sum(nil))
+	print := hex.EncodeToString(v.listsHash.Sum(nil))
 	if v.masked == nil {
 		v.fail(rollMasked, "没有脱敏清册的核对码")
 	} else if v.masked.Fingerprint != print || v.masked.Voters != int64(len(v.roll)) {
@@ -230,9 +230,9 @@ func OutcomeName(o string) string {
 	return cmp.Or(map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o], o)
 }
 
-func (o testResult) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, metName(o.Met)) }
+func (o testResult) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, formatMet(o.Met)) }
 
-func metName(met bool) string {
+func formatMet(met bool) string {
 	if met {
 		return "（达到）"
 	}

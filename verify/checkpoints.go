@@ -33,7 +33,7 @@ func parseCheckpoint(text string) (checkpoint, bool) {
 		return checkpoint{}, false
 	}
 	f := fieldReader{rest: lines[3] + "\n"}
-	p := checkpoint{origin: lines[0], at: f.timestamp("at"), size: f.parseNumber(lines[1])}
+	p := checkpoint{origin: lines[0], at: f.readTime("at"), size: f.parseNumber(lines[1])}
 	root, err := tlog.ParseHash(lines[2])
 	p.root = root
 	return p, f.isComplete() && err == nil

@@ -119,7 +119,7 @@ func FuzzVerify(f *testing.F) {
 			return
 		}
 		var text []byte
-		for lines := newLines(bytes.NewReader(file)); ; {
+		for lines := newLineReader(bytes.NewReader(file)); ; {
 			line, err := lines.next()
 			if err != nil {
 				break

@@ -116,8 +116,8 @@ func checkArticle278(t Totals, silent, counting string) law278 {
 		reachesRatio(yes.Heads, part.Heads, 3, 4, false) && reachesRatio(yes.Area, part.Area, 3, 4, false)}
 }
 
-// problem returns what is wrong with a test of the rule, or "".
-func (t test) problem() string {
+// whyInvalid returns what is wrong with a test of the rule, or "".
+func (t test) whyInvalid() string {
 	switch {
 	case t.Key == "":
 		return "没有名称"

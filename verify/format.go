@@ -213,7 +213,7 @@ type lineReader struct {
 	no      int64
 }
 
-func newLines(r io.Reader) *lineReader {
+func newLineReader(r io.Reader) *lineReader {
 	text, saved := toUTF8(r)
 	ends := &newlineReader{r: text}
 	return &lineReader{in: bufio.NewReaderSize(ends, maxLineBytes), ends: ends, altered: saved}

@@ -34,7 +34,7 @@ type fieldReader struct {
 }
 
 // readText consumes the next line and returns its value. If the line has another name, it marks the reader as bad.
-func (f *fieldReader) text(name string) string {
+func (f *fieldReader) readText(name string) string {
 	current, rest, found := strings.Cut(f.rest, "\n")
 	value, named := strings.CutPrefix(current, name+" ")
 	if !found || !named || value == "" {
@@ -45,7 +45,7 @@ func (f *fieldReader) text(name string) string {
 	return value
 }
 
-func (f *fieldReader) number(name string) int64 { return f.parseNumber(f.text(name)) }
+func (f *fieldReader) readNumber(name string) int64 { return f.parseNumber(f.readText(name)) }
 
 // parseNumber reads a number that is not negative, without sign or leading zeros.
 func (f *fieldReader) parseNumber(text string) int64 {
@@ -56,8 +56,8 @@ func (f *fieldReader) parseNumber(text string) int64 {
 	return n
 }
 
-func (f *fieldReader) timestamp(name string) time.Time {
-	text := f.text(name)
+func (f *fieldReader) readTime(name string) time.Time {
+	text := f.readText(name)
 	at, err := time.Parse(timeLayout, text)
 	if err != nil || at.Format(timeLayout) != text {
 		f.bad = true
@@ -65,8 +65,8 @@ func (f *fieldReader) timestamp(name string) time.Time {
 	return at
 }
 
-func (f *fieldReader) weight(name string) Weight {
-	heads, area, _ := strings.Cut(f.text(name), " ")
+func (f *fieldReader) readWeight(name string) Weight {
+	heads, area, _ := strings.Cut(f.readText(name), " ")
 	return Weight{f.parseNumber(heads), f.parseNumber(area)}
 }
 
@@ -80,28 +80,28 @@ func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 	f := fieldReader{rest: rest}
 	switch kind {
 	case "gongzhi ballot 1", "gongzhi ballot 2":
-		b := ballotLeaf{poll: f.text("poll"), voter: f.text("voter"), n: f.number("n"), choice: f.text("choice"),
-			heads: f.number("heads"), area: f.number("area"), channel: f.text("channel"), at: f.timestamp("at"), rule: f.text("rule")}
+		b := ballotLeaf{poll: f.readText("poll"), voter: f.readText("voter"), n: f.readNumber("n"), choice: f.readText("choice"),
+			heads: f.readNumber("heads"), area: f.readNumber("area"), channel: f.readText("channel"), at: f.readTime("at"), rule: f.readText("rule")}
 		if kind == "gongzhi ballot 2" {
-			b.salt = f.text("salt")
+			b.salt = f.readText("salt")
 		}
 		if f.isComplete() {
 			return &b, nil
 		}
 	case "gongzhi close 1", "gongzhi close 2":
-		c := closeLeaf{poll: f.text("poll"), at: f.timestamp("at"), ballots: f.number("ballots"), totals: Totals{
-			All: f.weight("all"), Yes: f.weight("yes"), No: f.weight("no"), Abstain: f.weight("abstain"), Signed: f.weight("signed")}}
+		c := closeLeaf{poll: f.readText("poll"), at: f.readTime("at"), ballots: f.readNumber("ballots"), totals: Totals{
+			All: f.readWeight("all"), Yes: f.readWeight("yes"), No: f.readWeight("no"), Abstain: f.readWeight("abstain"), Signed: f.readWeight("signed")}}
 		if kind == "gongzhi close 2" {
-			c.lists = f.text("lists")
+			c.lists = f.readText("lists")
 		}
 		if f.isComplete() {
 			return nil, &c
 		}
 	case "gongzhi close 3":
-		heads := func(name string) Weight { return Weight{Heads: f.number(name)} }
-		c := closeLeaf{poll: f.text("poll"), at: f.timestamp("at"), ballots: f.number("ballots"), totals: Totals{
-			All: f.weight("all"), Yes: heads("yes"), No: heads("no"), Abstain: heads("abstain"), Signed: f.weight("signed")},
-			lists: f.text("lists"), noAreas: true}
+		heads := func(name string) Weight { return Weight{Heads: f.readNumber(name)} }
+		c := closeLeaf{poll: f.readText("poll"), at: f.readTime("at"), ballots: f.readNumber("ballots"), totals: Totals{
+			All: f.readWeight("all"), Yes: heads("yes"), No: heads("no"), Abstain: heads("abstain"), Signed: f.readWeight("signed")},
+			lists: f.readText("lists"), noAreas: true}
 		if f.isComplete() {
 			return nil, &c
 		}

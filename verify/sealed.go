@@ -147,7 +147,7 @@ type sealedVote struct {
 // addListedVoter adds one line of a sealed export's voter list to the roll. It reports a malformed or duplicate commitment.
 func (v *recount) addListedVoter(l listedLine) {
 	s := &v.sealed
-	fmt.Fprintf(v.mask, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
+	fmt.Fprintf(v.listsHash, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
 	v.addVoterWeight(l.Masked, Weight{l.Heads, l.Area})
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 	if l.Sealed == "" {
@@ -174,7 +174,7 @@ func (v *recount) addListedVoter(l listedLine) {
 // addListedBallot counts one line of a sealed export's ballot list. It reports a number out of order and an invalid choice.
 func (v *recount) addListedBallot(l listedBallot) {
 	s := &v.sealed
-	fmt.Fprintf(v.mask, "ballot\t%s\t%s\n", l.Number, l.Choice)
+	fmt.Fprintf(v.listsHash, "ballot\t%s\t%s\n", l.Number, l.Choice)
 	if l.Number <= s.last {
 		v.fail(listOrder, "%q 在 %q 之后", l.Number, s.last)
 	}
@@ -285,7 +285,7 @@ func (v *recount) checkLists() {
 	if published := v.head.Roll; published.All != v.totals.All || published.Voters != int64(len(v.roll)) {
 		v.fail(rollTotal, "公布 %d 人、%s；相加 %d 人、%s", published.Voters, published.All, len(v.roll), v.totals.All)
 	}
-	print, told := hex.EncodeToString(v.mask.Sum(nil)), v.sealed.lists
+	print, told := hex.EncodeToString(v.listsHash.Sum(nil)), v.sealed.lists
 	switch {
 	case told == nil:
 		v.fail(listClosed, "没有两张表的核对码")

@@ -79,7 +79,7 @@ func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 
 // Verify recounts an export and compares it with k.
 func (k Known) Verify(r io.Reader) (Report, error) {
-	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), mask: sha256.New()}
+	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), listsHash: sha256.New()}
 	if err := v.readExport(r); err != nil {
 		return Report{}, err
 	}
@@ -105,9 +105,9 @@ type recount struct {
 	voters map[[10]byte]int32 // pseudonym: place in roll
 	roll   []voter
 	// listsHash is the running fingerprint of the masked roll, or of the two lists of a sealed export.
-	mask   hash.Hash
-	masked *maskedLine
-	sealed sealedVote
+	listsHash hash.Hash
+	masked    *maskedLine
+	sealed    sealedVote
 
 	leaves  []tlog.Hash
 	times   []int64 // of the leaves, in microseconds
@@ -134,7 +134,7 @@ type voter struct {
 
 // readExport reads all lines of the export into the recount. Malformed lines become findings; only a failed read is an error.
 func (v *recount) readExport(r io.Reader) error {
-	in := newLines(r)
+	in := newLineReader(r)
 	v.file = in
 	v.begin(formatHeader, formatLines)
 	text, err := in.next()
@@ -270,7 +270,7 @@ func (v *recount) checkRule() {
 	}
 	keys := map[string]bool{}
 	for _, t := range rule.Tests {
-		if why := t.problem(); why != "" {
+		if why := t.whyInvalid(); why != "" {
 			v.fail(ruleTests, "检验 %q：%s", t.Key, why)
 		} else if keys[t.Key] {
 			v.fail(ruleTests, "检验 %q 重复", t.Key)
@@ -295,7 +295,7 @@ func countingName(counting string) string {
 
 // addVoter checks one line of the masked roll and adds it.
 func (v *recount) addVoter(l voterLine) {
-	fmt.Fprintf(v.mask, "%s\t%s\t%s\t%d\t%d\n", l.Pseudonym, l.Masked, l.Building, l.Heads, l.Area)
+	fmt.Fprintf(v.listsHash, "%s\t%s\t%s\t%d\t%d\n", l.Pseudonym, l.Masked, l.Building, l.Heads, l.Area)
 	id, ok := parsePseudonym(l.Pseudonym)
 	if !ok {
 		v.fail(formatLines, "清册第 %d 人的代号 %q 无效", len(v.roll)+1, l.Pseudonym)

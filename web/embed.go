@@ -38,11 +38,11 @@ func Handler(rebase func(page []byte) []byte) http.Handler {
 	if err != nil {
 		panic(err) // the folder is part of the binary: its absence is a programming error
 	}
-	return handler(files, rebase)
+	return newHandler(files, rebase)
 }
 
 // newHandler returns the handler that Handler describes, for the given files.
-func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
+func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			w.Header().Set("Allow", "GET, HEAD")

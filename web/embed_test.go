@@ -67,7 +67,7 @@ func TestHandler(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			rec := httptest.NewRecorder()
-			handler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest(tt.method, tt.path, nil))
+			newHandler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest(tt.method, tt.path, nil))
 			if rec.Code != tt.status {
 				t.Fatalf("status %d, want %d", rec.Code, tt.status)
 			}
@@ -106,7 +106,7 @@ func TestCompressed(t *testing.T) {
 		r.Header.Set("Accept-Encoding", accept)
 		r.Header.Set("If-None-Match", known)
 		rec := httptest.NewRecorder()
-		handler(files, bytes.Clone).ServeHTTP(rec, r)
+		newHandler(files, bytes.Clone).ServeHTTP(rec, r)
 		return rec
 	}
 	for _, tt := range []struct{ path, accept, body, encoding string }{
@@ -149,7 +149,7 @@ func TestRebasedEntryPage(t *testing.T) {
 		r := httptest.NewRequest("GET", path, nil)
 		r.Header.Set("Accept-Encoding", "gzip")
 		rec := httptest.NewRecorder()
-		handler(files, bytes.ToUpper).ServeHTTP(rec, r)
+		newHandler(files, bytes.ToUpper).ServeHTTP(rec, r)
 		if rec.Body.String() != want || rec.Header().Get("Content-Encoding") != "" {
 			t.Errorf("%s: %q, want %q without an encoding", path, rec.Body, want)
 		}
@@ -163,7 +163,7 @@ func TestTheTaskPagePreloadsItsCase(t *testing.T) {
 		"/login/workplace?code=1":  "", // it would keep the refusal from before the sign-in
 	} {
 		rec := httptest.NewRecorder()
-		handler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", path, nil))
+		newHandler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", path, nil))
 		if got := strings.Join(rec.Header().Values("Link"), "|"); got != want {
 			t.Errorf("%s: %q, want %q", path, got, want)
 		}
@@ -175,7 +175,7 @@ func TestPlaceholderUntilBuilt(t *testing.T) {
 	files := built()
 	delete(files, "index.html")
 	rec := httptest.NewRecorder()
-	handler(files, bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", "/desk", nil))
+	newHandler(files, bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", "/desk", nil))
 	if rec.Code != http.StatusOK || rec.Body.String() != "placeholder" {
 		t.Fatalf("got %d %q, want the placeholder", rec.Code, rec.Body.String())
 	}

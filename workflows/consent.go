@@ -322,7 +322,7 @@ func (c consentCase) holdResidentsMeeting() bool {
 	if !passed {
 		word = "未通过"
 	}
-	c.showDecision(consent.PaperMeeting, "：居民会议决定公告", "居民会议（居民代表会议）的决定："+word+"。")
+	c.showDecision(consent.NoticeMeeting, "：居民会议决定公告", "居民会议（居民代表会议）的决定："+word+"。")
 	return passed
 }
 
@@ -346,10 +346,10 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 	c.askOrganiser(consent.Accounts)
 	const account = "工程已验收，决算由组织者在公示栏张贴，并附于办件。"
 	if !c.matter.IsResidentsVote() {
-		c.Post(procedure.Posted{What: consent.PaperAccounts, Title: c.matter.Title + "：决算公告", Signed: c.matter.Host, Text: account})
+		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.Title + "：决算公告", Signed: c.matter.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
 	}
-	c.showDecision(consent.PaperAccounts, "：决算公告", account)
+	c.showDecision(consent.NoticeAccounts, "：决算公告", account)
 	opinion := c.askOrganiser(consent.Appraisal)
 	said, _ := consent.Appraisal.Option(opinion)
 	result := "表决通过，已实施并公示决算，居民评议：" + said.Word()

@@ -21,7 +21,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	if c.Decide(convention.Study) == procedure.Object {
 		return c.Close(procedure.Rejected, "社区党组织研究认为暂不修订")
 	}
-	c.displayNotice(convention.PaperOpinions, convention.OpinionPeriod, convention.Opinions)
+	c.displayNotice(convention.NoticeOpinions, convention.OpinionPeriod, convention.Opinions)
 	for unlawful := true; unlawful; {
 		if c.Decide(convention.Draft) == procedure.Abandon {
 			return c.Close(procedure.Withdrawn, "居民委员会决定不再修订")
@@ -34,7 +34,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		unlawful = c.Decide(convention.Filing) == convention.Correct
 	}
 	c.Decide(convention.Publication)
-	c.displayNotice(convention.PaperAdopted, convention.DisplayPeriod, convention.Display)
+	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display)
 	return c.Close(procedure.Completed, "居民公约已公布")
 }
 
@@ -46,7 +46,7 @@ type conventionCase struct {
 // holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.
 func (c conventionCase) holdAssembly() {
 	for again := true; again; again = !c.isOver() && !c.matter.Valid() {
-		c.displayNotice(convention.PaperMeeting, convention.MeetingNotice, convention.Notice)
+		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
 		c.matter.Meeting = convention.Meeting{Body: c.matter.Body} // an earlier one decides nothing
 		c.Decide(convention.Assembly)
 	}
@@ -55,7 +55,7 @@ func (c conventionCase) holdAssembly() {
 // displayNotice publishes a notice and waits for its display period.
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
-	title, notice := c.matter.Paper(what)
+	title, notice := c.matter.DisplayNotice(what)
 	notice.Until = c.lastDay(title, span)
 	c.Show(notice, span, basis)
 	c.AwaitDisplay(what, title, span, basis)

@@ -41,5 +41,5 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	if c.Decide(change, About(matter.Doubt)) == procedure.Object {
 		return c.Close(procedure.Rejected, "经街道核实，辞职不成立，继续任职")
 	}
-	return c.Close(procedure.Completed, "职务已终止"+c.announceVacancy(matter.Community, matter.Serving-1, matter.Paper))
+	return c.Close(procedure.Completed, "职务已终止"+c.announceVacancy(matter.Community, matter.Serving-1, matter.Notice))
 }

@@ -92,7 +92,7 @@ type pollState struct {
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
-	c.boxes = k.watchBoxes(func() *election.Decided { return matter.Decided })
+	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
@@ -120,7 +120,7 @@ func (c electionCase) postNotices(stage string, answer procedure.Answer) {
 func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
 		if !n.Added || c.usesNewPath("notice-"+n.What) {
-			c.Post(c.matter.Paper(n.What, result))
+			c.Post(c.matter.Notice(n.What, result))
 		}
 	}
 }

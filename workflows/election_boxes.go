@@ -23,7 +23,7 @@ type boxState struct {
 }
 
 // watchStations returns the state of the polling stations, and has each amendment about a station published and applied to it.
-func (c Case) watchBoxes(decided func() *election.Decided) *boxState {
+func (c Case) watchStations(decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided}
 	for _, stage := range election.IncidentStages() {
 		if stage.Amends != nil {
@@ -73,7 +73,7 @@ func (b *boxState) watchDecisions() func() bool {
 
 // awaitStations has suspended polling stations ruled on, and waits until the last day of voting at any station has come. It
 // returns that day.
-func (c paperVote) awaitBoxes() calendar.Date {
+func (c paperVote) awaitStations() calendar.Date {
 	b := c.boxes
 	for !c.isOver() {
 		c.waitUntil(nil, "投票站的决定", func() bool { return b.pending == 0 })

@@ -37,7 +37,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
-	for _, n := range c.matter.Papers(stage.Name, answer, c.filing.Figures) {
+	for _, n := range c.matter.Notices(stage.Name, answer, c.filing.Figures) {
 		c.Post(n)
 	}
 	return answer
@@ -131,7 +131,7 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 		return c.Close(procedure.Rejected, "不批准延期，按期换届")
 	}
 	c.Forbid()
-	c.Post(matter.Paper())
+	c.Post(matter.Notice())
 	c.CopyTo("换届已经批准延期", election.Outgoing, "")
 	c.recordEvents(c.ctx) // the new days are checked against the new end of the term
 	var refused []string

@@ -176,18 +176,18 @@ func (c Case) receiveFamily() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		// Blocking in Receive would take a signal that is then lost if the case continues as new.
-		for workflow.Await(ctx, k.hasNews) == nil {
+		for workflow.Await(ctx, k.hasFamilySignals) == nil {
 			k.applyFamilySignals()
 			k.flush(ctx)
 		}
 	})
 }
 
-func (f *caseState) hasNews() bool { return f.news != nil && f.news.Len() > 0 }
+func (f *caseState) hasFamilySignals() bool { return f.news != nil && f.news.Len() > 0 }
 
 // applyFamilySignals applies the pending signals of linked cases. A case that is over discards them.
 func (c Case) applyFamilySignals() {
-	for c.hasNews() {
+	for c.hasFamilySignals() {
 		var n procedure.FamilyNews
 		c.news.ReceiveAsync(&n)
 		parent := c.filing.Parent

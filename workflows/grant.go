@@ -27,19 +27,19 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		return c.Close(procedure.Rejected, "街道不开展这次征集")
 	}
 	if !c.collectProposals() {
-		c.postNotice(grant.PaperNobody)
+		c.postNotice(grant.NoticeNobody)
 		return c.Close(procedure.Rejected, "没有足够的合格申报，不再征集")
 	}
 	if !c.selectProjects() {
-		c.postNotice(grant.PaperNobody)
+		c.postNotice(grant.NoticeNobody)
 		return c.Close(procedure.Rejected, "没有资助任何项目")
 	}
 	c.Decide(grant.Result, AnsweredBy(&c.clerk))
 	c.Forbid() // the organisations have been told
-	c.postNotice(grant.PaperResult)
+	c.postNotice(grant.NoticeResult)
 	c.runProjects()
 	c.Decide(grant.Summary)
-	c.postNotice(grant.PaperSummary)
+	c.postNotice(grant.NoticeSummary)
 	return c.Close(procedure.Completed, fmt.Sprintf("资助 %d 个项目，%d 个通过验收", c.funded, c.accepted))
 }
 
@@ -75,11 +75,11 @@ func (c grantCase) postNotice(what string) {
 	if c.isOver() {
 		return
 	}
-	c.Post(c.matter.Paper(what))
+	c.Post(c.matter.Notice(what))
 	switch what {
-	case grant.PaperCall:
-		c.abortNotice = new(c.matter.Paper(grant.PaperVoid))
-	case grant.PaperResult, grant.PaperNobody:
+	case grant.NoticeCall:
+		c.abortNotice = new(c.matter.Notice(grant.NoticeVoid))
+	case grant.NoticeResult, grant.NoticeNobody:
 		c.abortNotice = nil
 	}
 }
@@ -98,12 +98,12 @@ func (c grantCase) approveScheme() bool {
 func (c grantCase) collectProposals() bool {
 	for {
 		if c.Decide(grant.Notice) == procedure.Publish {
-			c.postNotice(grant.PaperCall)
+			c.postNotice(grant.NoticeCall)
 		}
-		c.awaitClosing(grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
+		c.awaitSubmissionDeadline(grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
 			k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
 				Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
-		}, func(k Case) { c.onLane(k).postNotice(grant.PaperChange) })
+		}, func(k Case) { c.onLane(k).postNotice(grant.NoticeChange) })
 		for c.Decide(grant.Screening) == procedure.Supplement {
 			c.Decide(grant.Completion)
 		}
@@ -128,10 +128,10 @@ func (c grantCase) selectProjects() bool {
 			return false
 		}
 		const title = "拟资助名单公示"
-		notice := c.matter.Paper(grant.PaperList)
+		notice := c.matter.Notice(grant.NoticeList)
 		notice.Until = c.lastDay(title, grant.Display)
 		c.Show(notice, grant.Display, grant.Shown)
-		c.AwaitDisplay(grant.PaperList, title, grant.Display, grant.Shown)
+		c.AwaitDisplay(grant.NoticeList, title, grant.Display, grant.Shown)
 		held = c.Decide(grant.Objections) == purchase.Hold
 	}
 	for _, r := range c.matter.Ranking {
@@ -210,7 +210,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 			c.unallocated += fen
 			return
 		}
-		c.postNotice(fmt.Sprintf("%s-%d", grant.PaperNext, place))
+		c.postNotice(fmt.Sprintf("%s-%d", grant.NoticeNext, place))
 		child = c.launchProject(place, fen, c.clerk)
 	}
 }

@@ -35,7 +35,7 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	}
 	back := c.settleAccounts()
 	c.Decide(project.Closing)
-	c.Post(matter.Paper())
+	c.Post(matter.Notice())
 	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
 	if back > 0 {
 		result += "，退回结余 " + rules.Yuan(back) + " 元"

@@ -59,7 +59,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		c.addSigner(t, cmd)
 	case procedure.ActRemoveSigner:
 		o := c.tasks[cmd.Removed]
-		c.releaseHolder(c.ctx, o)
+		c.noteMissedDeadline(c.ctx, o)
 		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, o.close(procedure.DropUnneeded, "减签"))
 		c.wakeRound(t.round)
 	case procedure.ActTakeBack:
@@ -100,7 +100,7 @@ func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 // moveTask gives a task to another holder, or to a new user in the same post, and records that. A missed deadline stays with the
 // former holder, and the new holder of an overdue task gets a deadline of their own.
 func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
-	late := c.releaseHolder(c.ctx, t)
+	late := c.noteMissedDeadline(c.ctx, t)
 	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
 		_, late = k.missed[to]
 		delete(k.missed, to)
@@ -121,7 +121,7 @@ func (c Case) addSigner(t *task, cmd procedure.Command) {
 	if cmd.Action == procedure.ActAddAfter {
 		kind = addedAfter
 	}
-	c.releaseHolder(c.ctx, t)
+	c.noteMissedDeadline(c.ctx, t)
 	o := &task{round: t.round, seat: *cmd.Target, post: *cmd.Target, holder: *cmd.Target, added: kind, parent: t}
 	c.openTask(c.ctx, o, cmd.Actor, cmd.ID)
 	waits := t
@@ -202,7 +202,7 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
 		c.resumeTask(t)
 	}
-	c.releaseHolder(c.ctx, t)
+	c.noteMissedDeadline(c.ctx, t)
 	t.state, t.answer, t.actor, t.returnTo, t.mode = taskDone, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
 	c.noteFiling(t, cmd)
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {

@@ -51,7 +51,7 @@ func (r *round) isSilencePostponed(now time.Time) bool {
 
 // noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if so stores
 // that in the round's clock, so that the holder stays late if the task comes back.
-func (f *caseState) releaseHolder(ctx workflow.Context, t *task) bool {
+func (f *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
 	if t.state != taskOpen || t.unmanned || !t.isLate(f.now(ctx)) {
 		return false
 	}

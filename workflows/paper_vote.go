@@ -52,7 +52,7 @@ func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) coun
 func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	defer c.boxes.beginBallot(n, day)()
 	for why := ""; !c.isOver(); {
-		due := c.awaitBoxes()
+		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
 		c.Decide(c.counting, DueOn(due), About(why), Provided(c.checkSheetsAgree), Until(func() bool { return changed() || cancelled() }))

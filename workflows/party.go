@@ -19,7 +19,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		return procedure.Outcome{}, err
 	}
 
-	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Paper(party.PaperMoved)) })
+	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Notice(party.NoticeMoved)) })
 
 	if filing.Initiator.Unit != matter.Community { // the street has opened it
 		c.Decide(party.Request)
@@ -29,17 +29,17 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	c.findPartyCandidates(&matter)
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
-	candidates := matter.Paper(party.PaperCandidates)
+	candidates := matter.Notice(party.NoticeCandidates)
 	candidates.Until = c.lastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.AwaitDisplay(party.PaperCandidates, "人选公示", span, party.Display)
+	c.AwaitDisplay(party.NoticeCandidates, "人选公示", span, party.Display)
 	elected := c.electPartyCommittee(&matter)
 	for approved := false; !approved && !c.isOver(); {
 		c.Decide(party.Session)
 		stage, subject := matter.ApprovalStage()
 		approved = c.Decide(stage, About(subject)) == procedure.Agree
 	}
-	c.Post(matter.Paper(party.PaperResult))
+	c.Post(matter.Notice(party.NoticeResult))
 	c.Decide(party.Handover)
 	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})

@@ -24,7 +24,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.entrusted = c.agentFor
 	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
-	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.PaperContractChange) })
+	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
 	c.publishCorrections()
 	c.receiveFamily() // 质疑 and 投诉 are cases of their own
 
@@ -43,7 +43,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		}
 	}
 	for !c.isOver() && !c.runTender() {
-		c.postNotice(purchase.PaperVoid)
+		c.postNotice(purchase.NoticeVoid)
 		if c.askAfterFailedRound() == procedure.Abandon {
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
@@ -84,11 +84,11 @@ func (c purchaseCase) onLane(k Case) purchaseCase {
 func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
-	notice := c.matter.Paper(purchase.PaperNeed)
+	notice := c.matter.Notice(purchase.NoticeNeed)
 	notice.Until = c.lastDay(title, span)
 	c.Show(notice, span, purchase.Hearing)
 	c.Together(
-		func(k Case) { k.AwaitDisplay(purchase.PaperNeed, title, span, purchase.Hearing) },
+		func(k Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
 		func(k Case) { k.Decide(purchase.Voices) })
 }
 
@@ -101,7 +101,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 			r := k.runRound(purchase.Publicity, again...)
 			if r != nil && r.answer == procedure.Publish {
 				c.intentDay = k.today()
-				k.Post(c.matter.Paper(purchase.PaperIntent))
+				k.Post(c.matter.Notice(purchase.NoticeIntent))
 			}
 			return r
 		}})
@@ -118,7 +118,7 @@ func (c purchaseCase) runTender() bool {
 	}
 	defer c.takeRulings() // the end of this round satisfies any pending ruling
 	c.publisher = procedure.Actor{}
-	c.publishInvitation()
+	c.runInvitationStage()
 	if c.matter.Lots > 0 {
 		return c.publisher.User != ""
 	}
@@ -163,14 +163,14 @@ func (c purchaseCase) notBeforeToday(d calendar.Date) calendar.Date {
 // runInvitationStage waits until the purchase may begin, and asks the buyer to publish the invitation. If the channel has changed to
 // one that needs a published intention, it asks for that first. It stores the user who answers in c.publisher; if the answer is
 // Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back.
-func (c purchaseCase) publishInvitation() {
+func (c purchaseCase) runInvitationStage() {
 	if c.isOver() {
 		return
 	}
 	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
 		if c.decideUnlessOverruled(purchase.Publicity) == procedure.Publish {
 			c.intentDay = c.today()
-			c.postNotice(purchase.PaperIntent)
+			c.postNotice(purchase.NoticeIntent)
 		}
 	}
 	first, basis := c.matter.Start, purchase.ChosenStart
@@ -181,7 +181,7 @@ func (c purchaseCase) publishInvitation() {
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
 	if c.decideUnlessOverruled(purchase.Invitation, DueOn(c.notBeforeToday(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
-		c.postNotice(purchase.PaperStart)
+		c.postNotice(purchase.NoticeStart)
 		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource
 	}
 }
@@ -200,19 +200,19 @@ func (c purchaseCase) awaitOffers() bool {
 	if single {
 		change = procedure.Stage{}
 	}
-	c.awaitClosing(change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
+	c.awaitSubmissionDeadline(change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
 		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
 	}, func(k Case) {
-		c.onLane(k).postNotice(purchase.PaperChange)
+		c.onLane(k).postNotice(purchase.NoticeChange)
 		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
 	})
 	return true
 }
 
-// awaitClosing waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
+// awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
 // open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
 // day and its end. wait must block until end, or until moved reports that the deadline has changed.
-func (c Case) awaitClosing(amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
+func (c Case) awaitSubmissionDeadline(amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
 	wait func(k Case, end time.Time, moved func() bool), onAmended func(k Case),
 ) {
 	day := func() calendar.Date { d, _ := deadline(); return d }
@@ -239,7 +239,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	if c.decideUnlessOverruled(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false
 	}
-	c.postNotice(fmt.Sprintf("%s-%d", purchase.PaperResult, place))
+	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))
 	c.Forbid() // the supplier has been notified, which binds the street
 	c.signing = true
 	if c.matter.Lot > 0 {

@@ -11,7 +11,7 @@ func (c purchaseCase) publishCorrections() {
 	c.OnAmendment(purchase.Correction, func(k Case) {
 		if c.matter.Corrected > published {
 			published = c.matter.Corrected
-			c.onLane(k).postNotice(purchase.PaperCorrected)
+			c.onLane(k).postNotice(purchase.NoticeCorrected)
 		}
 	})
 }

@@ -13,15 +13,15 @@ func (c purchaseCase) postNotice(what string) {
 	if c.isOver() {
 		return
 	}
-	notice := c.matter.Paper(what)
-	if c.isRepeatingParent() && (what == purchase.PaperStart || what == purchase.PaperChange) {
+	notice := c.matter.Notice(what)
+	if c.isRepeatingParent() && (what == purchase.NoticeStart || what == purchase.NoticeChange) {
 		notice = purchase.AsExcerpt(notice, c.filing.Parent.Case)
 	}
 	c.Post(notice)
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
-	case purchase.PaperStart, purchase.PaperResult:
-		c.abortNotice = new(c.matter.Paper(purchase.PaperVoid))
-	case purchase.PaperVoid:
+	case purchase.NoticeStart, purchase.NoticeResult:
+		c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
+	case purchase.NoticeVoid:
 		c.abortNotice = nil
 	}
 }

@@ -112,7 +112,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	decision := c.Decide(remedy.Decision)
 	c.Stop(period)
 	if decision != procedure.Abandon {
-		c.Post(c.matter.Paper(decision))
+		c.Post(c.matter.Notice(decision))
 	}
 	return c.closeWithRuling("投诉", decision)
 }

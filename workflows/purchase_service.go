@@ -34,7 +34,7 @@ func (c purchaseCase) performContract() bool {
 		lanes = append(lanes, func(k Case) {
 			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
-				c.onLane(k).postNotice(purchase.PaperContract)
+				c.onLane(k).postNotice(purchase.NoticeContract)
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
 				c.depositHeld = true
 			}
@@ -80,7 +80,7 @@ func (c purchaseCase) acceptAndPayParts() {
 		c.awaitUnlessOverruled(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, c.isTerminated)
 		c.decideUnlessTerminated(purchase.Opinion, part)
 		for c.decideUnlessTerminated(purchase.Acceptance, part) != procedure.NoAnswer {
-			c.postNotice(purchase.PaperAccepted)
+			c.postNotice(purchase.NoticeAccepted)
 			if c.matter.Refused == 0 {
 				break
 			}
@@ -112,7 +112,7 @@ func (c purchaseCase) settleTermination() {
 	lanes := []func(Case){
 		func(k Case) {
 			if decide(k, purchase.TerminationNotice) == procedure.Publish {
-				c.onLane(k).postNotice(purchase.PaperTerminated)
+				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
 		},
 		func(k Case) { decide(k, purchase.FinalAccount) },

@@ -54,7 +54,7 @@ type smallCase struct {
 // approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment. It returns
 // the last answer, which may ask for a revision of the application.
 func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
-	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.PaperChoice); answer != procedure.Agree {
+	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.NoticeChoice); answer != procedure.Agree {
 		return answer
 	}
 	if tier.Contract {
@@ -74,7 +74,7 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 	c.Approve()
 	if display && !c.isOver() {
 		c.abortNotice = new(c.matter.TerminationNotice())
-		c.Show(c.matter.Paper(notice, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
+		c.Show(c.matter.DisplayNotice(notice, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
 	return procedure.Agree
@@ -110,7 +110,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 			continue
 		case answer != procedure.Submit:
 			return answer
-		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.PaperOverrun) == procedure.Object:
+		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
 		if answer = c.Decide(small.Payment, c.dueCountedFrom(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {

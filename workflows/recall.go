@@ -23,9 +23,9 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 		return procedure.Outcome{}, err
 	}
 	street := false // it called the vote
-	notice := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
+	notice := func(what, result string) procedure.Posted { return matter.Notice(what, result, street) }
 	result := func(j count.Judged) { k.Post(notice(electing.NoticeResult, j.Text()+"。")) }
-	boxes := k.watchBoxes(func() *election.Decided { return matter.Decided })
+	boxes := k.watchStations(func() *election.Decided { return matter.Decided })
 	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, postResult: result, boxes: boxes}, &matter}
 
 	if c.verifyPetition() == procedure.Refuse {

@@ -48,7 +48,7 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 		c.markIdle(c.lane)
 		c.fail(workflow.Await(c.ctx, idle))
 		unrecorded := c.journal() == nil && c.recorded < c.seq // a driver records them itself
-		if !unrecorded && !c.hasNews() {
+		if !unrecorded && !c.hasFamilySignals() {
 			break
 		}
 	}

@@ -133,7 +133,7 @@ func (c Case) reseat(cmd procedure.Command) {
 		t.post, t.recused = *s.Restored, nil
 		c.moveTask(t, t.post, cmd, nil)
 	case s.Vacant || s.Recused != nil:
-		c.releaseHolder(c.ctx, t)
+		c.noteMissedDeadline(c.ctx, t)
 		c.markUnmanned(t, s.Recused, cmd.ID)
 	default:
 		c.moveTask(t, t.holder, cmd, nil)

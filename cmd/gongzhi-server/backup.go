@@ -11,7 +11,7 @@ func backupCommand(cfg config.Config) *cobra.Command {
 	var recordOnly bool
 	c := &cobra.Command{Use: "backup FILE.zip", Short: "把记录、流程引擎和附件备份成一个文件；不用停机", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return backup.Cluster(c.Context(), c.OutOrStdout(), cfg, args[0], recordOnly)
+			return backup.WriteCluster(c.Context(), c.OutOrStdout(), cfg, args[0], recordOnly)
 		}}
 	c.Flags().BoolVar(&recordOnly, "record-only", false, "不备份流程引擎")
 	return c

@@ -16,7 +16,7 @@ import (
 
 func main() {
 	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.SettingsHelp(),
-		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }}
+		RunE: func(c *cobra.Command, _ []string) error { return runWorker(c.Context()) }}
 	root.AddCommand(&cobra.Command{Use: "take-over", Short: "把工作交回给本版本的办理程序；退回旧版本时用", Args: cobra.NoArgs, RunE: takeOver})
 	root.AddCommand(program.Doctor(false, nil))
 	program.Before(root, func(*cobra.Command) error { return program.ReadSettings("worker.env") })
@@ -37,7 +37,7 @@ func takeOver(c *cobra.Command, _ []string) error {
 }
 
 // runWorker runs a worker until ctx ends.
-func run(ctx context.Context) error {
+func runWorker(ctx context.Context) error {
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ func backupCommand() *cobra.Command {
 	c := &cobra.Command{Use: "backup FILE.zip", Short: "把数据目录备份成一个文件，并核验它；不用停机", Args: cobra.ExactArgs(1),
 		Long: "把数据目录备份成一个文件，并核验它；不用停机。设置了 GONGZHI_BACKUP_PASSPHRASE 或者 GONGZHI_BACKUP_PASSPHRASE_FILE 就加密。",
 		RunE: func(c *cobra.Command, args []string) error {
-			f, err := backupFolder(data)
+			f, err := loadBackupFolder(data)
 			if err != nil {
 				return err
 			}
@@ -32,7 +32,7 @@ func restoreCommand() *cobra.Command {
 	var data string
 	c := &cobra.Command{Use: "restore FILE.zip", Short: "把备份恢复到一个新目录，核验记录、流程引擎和密钥；也用来演练", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			f, err := backupFolder(data)
+			f, err := loadBackupFolder(data)
 			if err != nil {
 				return err
 			}
@@ -43,7 +43,7 @@ func restoreCommand() *cobra.Command {
 }
 
 // loadBackupFolder returns a data folder with the settings that a backup or a restore needs.
-func backupFolder(data string) (backup.Folder, error) {
+func loadBackupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {
 		return backup.Folder{}, err

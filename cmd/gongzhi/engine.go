@@ -21,7 +21,7 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 	file := filepath.Join(dir, "temporal.db")
 	_, err = os.Stat(file)
 	made := errors.Is(err, fs.ErrNotExist)
-	if err := backupfile.StartableFile(ctx, file); backupfile.IsDamage(err) {
+	if err := backupfile.CheckFileStartable(ctx, file); backupfile.IsDamage(err) {
 		return nil, nil, errDamagedEngine(dir, err)
 	}
 	eng, err = embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log, CachedWorkflows: 2 * cachedCases, Beside: map[string]time.Duration{
@@ -40,7 +40,7 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 // checkEngineFile refuses a folder whose engine's file is damaged, and says how to go on. It reads the whole file.
 func checkEngineFile(ctx context.Context, dir string) error {
 	file := filepath.Join(dir, "temporal.db")
-	err := backupfile.IntactFile(ctx, file)
+	err := backupfile.CheckFileIntact(ctx, file)
 	if info, failure := os.Stat(file); failure == nil && info.Size() == 0 {
 		err = errors.New("文件是空的")
 	} else if !backupfile.IsDamage(err) { // opening it will say what else is wrong

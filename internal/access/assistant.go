@@ -6,9 +6,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// PreparedFor returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It omits the roles
+// RolesWithAssistants returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It omits the roles
 // that check the unit's work or belong to a separate body.
-func PreparedFor() []procedure.Role {
+func RolesWithAssistants() []procedure.Role {
 	independent := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
 		procedure.StreetCounsel, procedure.PurchaseReview)
 	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return slices.Contains(independent, r) })
@@ -22,7 +22,7 @@ func (p *Principal) AsSigners() []*Principal {
 		if a.post.Role != procedure.Assistant {
 			continue
 		}
-		for _, role := range PreparedFor() {
+		for _, role := range RolesWithAssistants() {
 			a.post.Role, a.post.RoleName, a.post.Custom = role, role.Title(), ""
 			signer := p.withPosts([]assignment{a})
 			signer.Represents = nil

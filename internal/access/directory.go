@@ -59,7 +59,7 @@ type cache struct {
 }
 
 // InvalidateCache drops the cached accounts and units. Call it after changing accounts, posts or units.
-func (dir *Directory) Forget() {
+func (dir *Directory) InvalidateCache() {
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
 	dir.cache.accounts, dir.cache.units = nil, nil

@@ -29,7 +29,7 @@ func TestPrincipalNeedsAnOpenAccountAndThePost(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	in := func(match func(record.Post) bool) *access.Principal {
-		w.App.Access.Forget()
+		w.App.Access.InvalidateCache()
 		p, err := w.App.Access.Principal(t.Context(), "clerk", match)
 		require.NoError(t, err)
 		return p

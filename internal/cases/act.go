@@ -171,7 +171,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		}
 	}
 	a.Command, a.twoPerson = c, m.twoPersonStepOf(t, c)
-	m.waiveReason(t, &a)
+	m.waiveOpinionForDoubt(t, &a)
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 

@@ -112,7 +112,7 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 }
 
 // removeOperatorActions returns the actions without those reserved to operators, unless the user is an operator.
-func visibleActions(actions []Action, who *access.Principal) []Action {
+func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
 	}

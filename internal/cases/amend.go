@@ -22,10 +22,10 @@ type Amendment struct {
 // Amend opens an amendment in the name of a.By and submits its form, with the checks that this user would meet. refused is the
 // message of a refusal; err is an internal error. If the form is refused, the amendment stays open for the user to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
-	return splitRefusal(s.amend(ctx, a))
+	return splitRefusal(s.openAndSubmitAmendment(ctx, a))
 }
 
-func (s *Service) amend(ctx context.Context, a Amendment) error {
+func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error {
 	who, err := s.currentPrincipal(ctx, a.By)
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Comma
 // computeAndStore stores an application. For a procedure defined as data it first repeats the check, which yields the computed fields.
 func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
-		return s.storeFiling(ctx, a, check)
+		return s.storeStartCommand(ctx, a, check)
 	}
 	check, err := a.Intake.Check(ctx, a.Form, a.Filer, s.Clock.Now())
 	if err != nil {
@@ -34,7 +34,7 @@ func (s *Service) computeAndStore(ctx context.Context, a Application, check proc
 	if a.Form, err = withDerivedFields(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
-	return s.storeFiling(ctx, a, check)
+	return s.storeStartCommand(ctx, a, check)
 }
 
 // countsCases reports whether a procedure has a field that counts the same person's cases.

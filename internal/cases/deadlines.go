@@ -45,7 +45,7 @@ func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadli
 	if err != nil {
 		return nil, err
 	}
-	return s.updateDeadlines(ctx, number, deadlines)
+	return s.prepareDeadlinesForDisplay(ctx, number, deadlines)
 }
 
 func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
@@ -53,12 +53,12 @@ func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]recor
 	if err != nil {
 		return nil, err
 	}
-	return s.updateDeadlines(ctx, t.Case, deadlines)
+	return s.prepareDeadlinesForDisplay(ctx, t.Case, deadlines)
 }
 
 // prepareDeadlinesForDisplay changes deadlines in place and returns them: it names the awaited applicant, and recomputes
 // provisional and paused deadlines. It stores nothing.
-func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
+func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
 			if deadlines[i].WaitFor, err = s.applicantUnitName(ctx, number); err != nil {
@@ -225,7 +225,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err != nil {
 		return nil, err
 	}
-	if err := s.countChildren(ctx, waits); err != nil {
+	if err := s.rewordChildWaits(ctx, waits); err != nil {
 		return nil, err
 	}
 	stuck, err := s.Lists.StuckCauses(ctx, open)

@@ -32,7 +32,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	current := m.withoutSuperseded()
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(ctx, m),
-		Stages: m.stages, Actions: actionViews(visibleActions(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
+		Stages: m.stages, Actions: actionViews(removeOperatorActions(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
 	}
 	if d.Replies, err = s.loadReplies(ctx, m); err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 		v.StateName = deadline.StateName(waits, m.Tasks)
 		d.Deadlines = append(d.Deadlines, v)
 	}
-	if err := s.countChildren(ctx, waits); err != nil {
+	if err := s.rewordChildWaits(ctx, waits); err != nil {
 		return nil, err
 	}
 	d.Waits = waitViews(m.proc, waits, s.Clock.Now())

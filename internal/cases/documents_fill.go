@@ -35,11 +35,11 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	if err != nil {
 		return err
 	}
-	return p.add(ctx, c.District, document.Head{Number: c.Number, Day: d.At}, data)
+	return p.render(ctx, c.District, document.Head{Number: c.Number, Day: d.At}, data)
 }
 
 // render appends data to the file, rendered with the district's template of head.Day or, with p.current, that of today.
-func (p *printer) add(ctx context.Context, district string, head document.Head, data any) error {
+func (p *printer) render(ctx context.Context, district string, head document.Head, data any) error {
 	versions, err := p.templates.DocumentTemplates(ctx, district)
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	}
 	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
-	return &p.File, p.add(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
+	return &p.File, p.render(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
 }
 
 // FillIssued renders a document that a module issues to a person outside the console. It checks no permission: the module must.

@@ -24,7 +24,7 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 
 // waiveOpinionForDoubt changes a so that an answer is accepted without an opinion, if the task asks for one only because of a
 // doubt, and adds a doubt that says so. The stage itself requires no opinion, so only the console insists on one.
-func (m Loaded) waiveReason(t record.Task, a *Prepared) {
+func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
 	waived := known && !declared.Opinion && m.proc.Definition == "" && isDecidingTask(t)

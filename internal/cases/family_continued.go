@@ -14,10 +14,10 @@ import (
 // RepeatAnswer gives a parent case's answer again in a child case, with the checks that its author would meet there. It does
 // nothing if the child's intake has no form for it, and is idempotent. A refusal is returned as text; err is an internal error.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
-	return splitRefusal(s.repeatAnswer(ctx, r))
+	return splitRefusal(s.submitRepeatedAnswer(ctx, r))
 }
 
-func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) error {
+func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetition) error {
 	old, err := s.Reader.Command(ctx, r.ID)
 	if err == nil {
 		_, err = s.Send(ctx, old)

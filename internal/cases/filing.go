@@ -106,7 +106,7 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 }
 
 // storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start command.
-func (s *Service) storeFiling(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
+func (s *Service) storeStartCommand(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if inherit := s.Intakes[a.Kind].Inherit; inherit != nil {
 		form, err := inherit(ctx, a.Form)
 		if err != nil {

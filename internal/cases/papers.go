@@ -16,7 +16,7 @@ import (
 // NewFormAttachments returns the attachments in a form's fields that the stored form lacks. Each must be usable by the user and unused, or
 // have been in the same field of this case before. number is empty for a filing.
 func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
-	papers := p.Papers(form)
+	papers := p.Attachments(form)
 	if len(papers) == 0 {
 		return nil, nil
 	}
@@ -29,7 +29,7 @@ func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure,
 		if err != nil {
 			return nil, err
 		}
-		old := p.Papers(current)
+		old := p.Attachments(current)
 		papers = slices.DeleteFunc(papers, func(paper procedure.Paper) bool { return slices.Contains(old, paper) })
 	}
 	files, err := s.loadAttachments(ctx, ids)
@@ -64,7 +64,7 @@ func fieldTitle(p procedure.Procedure, field string) string {
 // CopyFormAttachments copies the attachments in a form taken from an earlier case, and returns the form with the ids of the copies.
 func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
 	byField, copies := map[string][]string{}, map[string]any{}
-	for _, paper := range p.Papers(form) {
+	for _, paper := range p.Attachments(form) {
 		byField[paper.Field] = append(byField[paper.Field], paper.ID)
 	}
 	for field, ids := range byField {

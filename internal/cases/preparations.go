@@ -187,7 +187,7 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 
 // saveForSigner stores a preparation as waiting for its signer. It also deletes the obsolete preparations of the user's units, so
 // that their texts are not kept.
-func (s *Service) submitToSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
+func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	all, err := s.unitPreparations(ctx)
 	if err != nil {
 		return nil, err

@@ -166,7 +166,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		}
 		p.Version = all[i].Version
 	}
-	return s.submitToSigner(ctx, p)
+	return s.saveForSigner(ctx, p)
 }
 
 // loadPreparedAnswer returns the preparation that waits for the session's answer to a task, or nil. Its form gets back the fields that its

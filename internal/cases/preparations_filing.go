@@ -29,7 +29,7 @@ func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	if len(signers) == 0 {
 		return nil, nil
 	}
-	held, err := s.People.Officers(ctx, s.Clock.Today(), access.PreparedFor()...)
+	held, err := s.People.Officers(ctx, s.Clock.Today(), access.RolesWithAssistants()...)
 	return slices.DeleteFunc(signers, func(in *access.Principal) bool {
 		return !slices.ContainsFunc(held, func(p record.Post) bool { return p.Unit == in.Active.Unit && p.Role == in.Active.Role })
 	}), err
@@ -113,7 +113,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 		return nil, err
 	}
 	p.Title, p.Content.Papers = title, record.AppendAttachmentIDs(nil, papers)
-	v, err := s.submitToSigner(ctx, p)
+	v, err := s.saveForSigner(ctx, p)
 	if err == nil {
 		s.dropDraft(ctx, in.Draft)
 	}

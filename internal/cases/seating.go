@@ -34,7 +34,7 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 // StaffChanged invalidates the account cache and reconciles open tasks. Call it after every request that changes
 // posts or accounts. The next sweep finishes what it leaves undone.
 func (s *Service) StaffChanged(ctx context.Context) {
-	s.Access.Forget()
+	s.Access.InvalidateCache()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
 	defer cancel()
 	if err := s.Reseat(ctx); err != nil {
@@ -159,7 +159,7 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		case t.Holder.IsMissing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
 			seats, err = s.assignNewHolders(ctx, m, seating, t)
 		case t.Unfinished():
-			seats, err = m.reassignTask(ctx, seating, t, substitutes)
+			seats, err = m.planReassignment(ctx, seating, t, substitutes)
 		}
 		if err != nil {
 			return nil, err
@@ -240,9 +240,9 @@ func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t 
 	return &from, nil
 }
 
-// reassignTask returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
+// planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
 // the substitutes already chosen for other tasks.
-func (m Loaded) reassignTask(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
 	switch restored, err := m.postToRestore(ctx, seating, t); {
 	case err != nil:
 		return nil, err

@@ -158,7 +158,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
-	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, m.deadlines, cal), Actions: actionViews(visibleActions(m.TaskActions(t), m.who))}, err
+	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, m.deadlines, cal), Actions: actionViews(removeOperatorActions(m.TaskActions(t), m.who))}, err
 }
 
 // describeTask returns the status sentence of a task. disabled means that all accounts of its holder are disabled.

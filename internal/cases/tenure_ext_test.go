@@ -34,7 +34,7 @@ func page(c *servertest.Client, path string) string {
 func merge(w *servertest.World, unit, into string) {
 	_, err := w.Reorganise(w.T.Context(), record.Reorganisation{Unit: unit, To: into, Merge: true})
 	require.NoError(w.T, err)
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 }
 
 func TestTheFilersRightsEndWithHisPost(t *testing.T) {

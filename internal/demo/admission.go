@@ -163,7 +163,7 @@ func (p *player) answerAll(stage string, answer procedure.Answer, opinion string
 
 // answerWithFile uploads a sample PDF under a name, and answers a task with it. The opinion may be empty, and the form nil.
 func (p *player) answerWithFile(login, stage string, answer procedure.Answer, name, opinion string, form any) error {
-	file, err := p.attach(login, name)
+	file, err := p.uploadSamplePDF(login, name)
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func (p *player) post(login, path string, body, into any) error {
 }
 
 // uploadSamplePDF uploads a sample PDF under a name as a user, and returns the attachment's id.
-func (p *player) attach(login, name string) (string, error) {
+func (p *player) uploadSamplePDF(login, name string) (string, error) {
 	c, err := p.clientFor(login)
 	if err != nil {
 		return "", err

@@ -56,7 +56,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 	for _, act := range []struct {
 		clock string
 		then  func(*vote) error
-	}{{"roll", (*vote).announce}, {"notice", (*vote).castBallots}, {"voting", (*vote).count}, {"opinions", (*vote).settleAndVerify}} {
+	}{{"roll", (*vote).submitScheme}, {"notice", (*vote).castBallots}, {"voting", (*vote).submitAndConfirmCount}, {"opinions", (*vote).settleAndVerify}} {
 		err := forEachVote(votes, func(v *vote) error {
 			if err := v.passDeadline(act.clock); err != nil {
 				return err
@@ -78,7 +78,7 @@ func OpenVote(ctx context.Context, base string, out io.Writer) (number string, c
 	votes := sampleVotes(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
-	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.announce, func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
+	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.submitScheme, func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
 	if err != nil {
 		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
 	}
@@ -201,7 +201,7 @@ func (v *vote) publishRoll() error {
 }
 
 // submitScheme closes the objections to the roll and submits the scheme, which starts the notice period.
-func (v *vote) announce() error {
+func (v *vote) submitScheme() error {
 	if err := v.answer(v.organiser, "roll-objections", procedure.Submit, ""); err != nil {
 		return err
 	}
@@ -248,7 +248,7 @@ func (v *vote) advanceIfBefore(to time.Time) error {
 }
 
 // submitAndConfirmCount has the organiser submit the count, and the witness confirm it.
-func (v *vote) count() error {
+func (v *vote) submitAndConfirmCount() error {
 	if err := v.answer(v.organiser, "count", procedure.Submit, ""); err != nil {
 		return err
 	}

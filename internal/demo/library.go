@@ -51,7 +51,7 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 	for _, s := range samples() {
 		w := p.newWalk(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
-		if err := runSteps(w.file, w.playToEnd, p.verifyEventLog); err != nil {
+		if err := runSteps(w.fileCase, w.playToEnd, p.verifyEventLog); err != nil {
 			return errors.Join(append(p.mismatches, fmt.Errorf("%s：%w", w.def.Name, err))...)
 		}
 	}
@@ -131,7 +131,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 }
 
 // fileCase fills the form for the path, and files the case.
-func (w *walk) file() error {
+func (w *walk) fileCase() error {
 	now, err := w.now()
 	if err != nil {
 		return err
@@ -198,7 +198,7 @@ func (w *walk) answerTask(t record.Task, step flow.Step) error {
 
 // attachTitled uploads a sample PDF that is named after title, and returns the attachment's id.
 func (w *walk) attachTitled(login, title string) (string, error) {
-	return w.attach(login, strings.ReplaceAll(title, "/", "／")+".pdf")
+	return w.uploadSamplePDF(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
 // answerOne answers the case's next open task on the path, if there is one.
@@ -292,20 +292,20 @@ func (a *agenda) planTemplateCases() {
 		w := a.newStory().newWalk(s)
 		active, early := weeks[s.template]
 		if !early {
-			a.planInWeek(lastWeek, w.file)
+			a.planInWeek(lastWeek, w.fileCase)
 			if i%2 == 1 || s.template == "fund" || s.template == "transfer" {
 				a.planInWeek(lastWeek, w.answerOne)
 			}
 			continue
 		}
-		a.planInWeek(active[0], w.file)
+		a.planInWeek(active[0], w.fileCase)
 		for _, n := range active {
 			a.planInWeek(n, w.answerAllToday)
 		}
 	}
 	matched := a.newStory().newWalk(sample{"matching", "sq0101.tao", map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
 		"provider": "示例师范学院", "offers": "每周三个下午，四名学生。", "scheme": "在活动室开辅导班。", "funding": "不需要", "owner": "居委会文教委员"}})
-	a.planInWeek(19, matched.file, matched.answerAllToday)
+	a.planInWeek(19, matched.fileCase, matched.answerAllToday)
 	for i, r := range []struct{ topic, what, place string }{
 		{"垃圾、卫生", "装修垃圾堆了一个星期。", "5 号楼北侧"},
 		{"道路、绿化、设施损坏", "人行道的砖翘起来了，已经绊倒过人。", "小区南门外"},

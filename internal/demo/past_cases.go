@@ -202,9 +202,9 @@ func (a *agenda) planVotes() {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
 		}
 		a.planInWeek(m.week, v.propose, v.publishRoll)
-		a.planInWeek(m.week+3, v.announce)
+		a.planInWeek(m.week+3, v.submitScheme)
 		a.planInWeek(m.week+6, v.castBallots)
-		a.planInWeek(m.week+11, v.count)
+		a.planInWeek(m.week+11, v.submitAndConfirmCount)
 		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
 	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households

@@ -35,5 +35,5 @@ func (a *agenda) planNewCommunity() {
 
 	w := a.newStory().newWalk(sample{"appraisal", "jd02.zhu", map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
 	w.community = code
-	a.planInWeek(lastWeek, w.file)
+	a.planInWeek(lastWeek, w.fileCase)
 }

@@ -110,7 +110,7 @@ func (s *incidentStory) printIncidents() {
 }
 
 // reloadIncident reads the current state of an incident into t.
-func (s *incidentStory) refresh(t *stagedIncident) error {
+func (s *incidentStory) reloadIncident(t *stagedIncident) error {
 	var page struct{ Incident incident }
 	err := s.get("ops.bai", "/incidents/"+t.ID, &page)
 	t.incident = page.Incident

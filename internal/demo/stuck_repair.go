@@ -34,7 +34,7 @@ func (s *incidentStory) repairAll() error {
 		var left []string
 		quiet := true
 		for _, t := range s.incidents {
-			if err := s.refresh(t); err != nil {
+			if err := s.reloadIncident(t); err != nil {
 				return "", err
 			}
 			if t.State == "resolved" {
@@ -66,7 +66,7 @@ func (s *incidentStory) isSMSSent() (bool, error) {
 func (s *incidentStory) waitForWorkers() error {
 	t := s.incidents[slices.IndexFunc(s.incidents, func(t *stagedIncident) bool { return t.kind == "no_worker" })]
 	return s.sweepUntil(60*time.Second, func() (string, error) {
-		err := s.refresh(t)
+		err := s.reloadIncident(t)
 		if t.State == "resolved" || t.Missing != nil {
 			return "", err
 		}
@@ -89,7 +89,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 	}
 	order["cases"] = []string{t.number}
 	for tries := 0; ; tries++ { // a sweep may have changed it meanwhile
-		if err := s.refresh(t); err != nil {
+		if err := s.reloadIncident(t); err != nil {
 			return err
 		}
 		order["version"] = t.Version

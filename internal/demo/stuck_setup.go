@@ -65,7 +65,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 
 // loseVote makes a poll unable to pass: three of eight vote no, on paper, which cannot be changed.
 func (s *incidentStory) loseVote(v *vote) error {
-	if err := v.announce(); err != nil {
+	if err := v.submitScheme(); err != nil {
 		return err
 	}
 	if err := v.passDeadline("notice"); err != nil {
@@ -114,7 +114,7 @@ func (s *incidentStory) makeOverdueTask() error {
 
 // makeImmediateIncidents causes the incidents that need no weeks of waiting, and waits until all are detected.
 func (s *incidentStory) makeImmediateIncidents() error {
-	return runSteps(s.makeUndelivered, s.makeTechnicalIncidents, s.makeUnmanned, s.makeChildFailed, s.makeCircling, s.waitUntilAllDetected)
+	return runSteps(s.makeUndelivered, s.makeTechnicalIncidents, s.makeUnmanned, s.makeChildFailed, s.makeRepeatedReturns, s.waitUntilAllDetected)
 }
 
 // makeUndelivered causes a text message to 示例-吴卫 that the network refuses.
@@ -248,7 +248,7 @@ func (s *incidentStory) makeUnmanned() error {
 const disabledLogin = "sq0201.xie"
 
 // makeRepeatedReturns causes an incident by having an application returned three times to the same stage.
-func (s *incidentStory) makeCircling() error {
+func (s *incidentStory) makeRepeatedReturns() error {
 	number, err := s.fileApplication("反复退回", "0202")
 	if err != nil {
 		return err

@@ -22,8 +22,8 @@ type caseSlots struct {
 
 // do calls f when the case has a free slot. It returns the context's error if that ends first.
 func (l *caseLimiter) do(ctx context.Context, number string, f func() error) error {
-	slots := l.join(number)
-	defer l.leave(number, slots)
+	slots := l.addSender(number)
+	defer l.removeSender(number, slots)
 	select {
 	case slots.taken <- struct{}{}:
 	case <-ctx.Done():
@@ -34,7 +34,7 @@ func (l *caseLimiter) do(ctx context.Context, number string, f func() error) err
 }
 
 // addSender counts one more sender for a case, and returns the case's semaphore. It does not take a slot.
-func (l *caseLimiter) join(number string) *caseSlots {
+func (l *caseLimiter) addSender(number string) *caseSlots {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.cases == nil {
@@ -48,7 +48,7 @@ func (l *caseLimiter) join(number string) *caseSlots {
 }
 
 // removeSender undoes addSender, and drops the semaphore when the case has no sender left.
-func (l *caseLimiter) leave(number string, slots *caseSlots) {
+func (l *caseLimiter) removeSender(number string, slots *caseSlots) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	slots.senders--

@@ -41,7 +41,7 @@ var laneKinds = []struct {
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
 // QueueStats returns the backlog, rates and pollers of a task queue: first for its workflow tasks, then for its activity tasks.
-func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
+func (m *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {
 		r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
@@ -102,7 +102,7 @@ func buildID(p *taskqueuepb.PollerInfo) string {
 // Queue returns the statistics of a task queue, combined over workflow and activity tasks.
 func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
-	lanes, err := m.Lanes(ctx, name)
+	lanes, err := m.QueueStats(ctx, name)
 	if err != nil {
 		return q, err
 	}

@@ -19,7 +19,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	next := p.timeline.counts
 	// A ballot that is counted with fewer people is recorded only if its result changes, and then before the next answer.
 	if o.Revised && next > 0 && next <= len(counts) && (next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
-		return count.Judged{Counted: payload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
+		return count.Judged{Counted: decodePayload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
 	j := p.nextCount(o)
 	j.Changed = o.Revised
@@ -36,9 +36,9 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	return j
 }
 
-// countRefusal returns why the next count of a vote was refused, if the record shows that 计票 was asked again at once.
-func (p *simulation) countRefusal() string {
-	played, all := p.countTasks(p.timeline.events), p.countTasks(p.Events)
+// recordedCountRefusal returns why the next count of a vote was refused, if the record shows that 计票 was asked again at once.
+func (p *simulation) recordedCountRefusal() string {
+	played, all := p.countAndWitnessTasks(p.timeline.events), p.countAndWitnessTasks(p.Events)
 	if n := len(played); n > 0 && n < len(all) && all[n-1].Stage == "count" && all[n].Stage == "count" {
 		return all[n].Subject
 	}
@@ -46,12 +46,12 @@ func (p *simulation) countRefusal() string {
 }
 
 // countAndWitnessTasks returns the tasks that the events opened in the stages count (计票) and witness (监票), in order.
-func (p *simulation) countTasks(events []procedure.Event) (tasks []procedure.Opened) {
+func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range events {
 		if e.Type != procedure.TaskOpened {
 			continue
 		}
-		if o := payload[procedure.Opened](p.timeline, e); o.Added == "" && (o.Stage == "count" || o.Stage == "witness") {
+		if o := decodePayload[procedure.Opened](p.timeline, e); o.Added == "" && (o.Stage == "count" || o.Stage == "witness") {
 			tasks = append(tasks, o)
 		}
 	}

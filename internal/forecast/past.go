@@ -66,7 +66,7 @@ func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 		p.sleep(ctx, at.Sub(now)+time.Microsecond)
 	default:
 		p.clock = procedure.Clock{Since: workflow.Now(ctx), At: at, Speed: 1}
-		p.signal(ctx, procedure.ClockSignal, p.clock)
+		p.sendSignal(ctx, procedure.ClockSignal, p.clock)
 	}
 }
 
@@ -74,43 +74,43 @@ func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // a user filed it about this case
-			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
+		if child := decodePayload[procedure.Child](p.timeline, e); child.Key == child.Case { // a user filed it about this case
+			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
 		}
 	case procedure.CallEnded:
-		called := payload[procedure.Called](p.timeline, e)
+		called := decodePayload[procedure.Called](p.timeline, e)
 		p.endCalls(ctx, called.Line, called.Failure)
 	case procedure.ChildEnded:
-		if child := payload[procedure.Child](p.timeline, e); child.Outcome != nil {
-			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome})
+		if child := decodePayload[procedure.Child](p.timeline, e); child.Outcome != nil {
+			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome})
 		}
 	case procedure.WaitClosed:
-		w, parent := payload[procedure.Waiting](p.timeline, e), p.Filing.Parent
+		w, parent := decodePayload[procedure.Waiting](p.timeline, e), p.Filing.Parent
 		if w.What == procedure.WaitChild && parent != nil && parent.After != "" {
-			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
+			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
 	case procedure.TaskOpened:
 		// If the preceding case had ended in time, the event log shows that only by having no wait for it.
-		o, parent := payload[procedure.Opened](p.timeline, e), p.Filing.Parent
+		o, parent := decodePayload[procedure.Opened](p.timeline, e), p.Filing.Parent
 		if parent != nil && parent.After != "" && p.timeline.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
-			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
+			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
 		if o.Stage == procedure.SecondEntryStage {
-			p.signal(ctx, procedure.SheetSignal, o.Holder)
+			p.sendSignal(ctx, procedure.SheetSignal, o.Holder)
 		}
 	case procedure.StageLeft:
-		if payload[procedure.Left](p.timeline, e).Stage == procedure.SecondEntryStage {
-			p.signal(ctx, procedure.SheetSignal, procedure.Holder{})
+		if decodePayload[procedure.Left](p.timeline, e).Stage == procedure.SecondEntryStage {
+			p.sendSignal(ctx, procedure.SheetSignal, procedure.Holder{})
 		}
 	case procedure.ClockStopped:
-		if k := payload[procedure.Clocked](p.timeline, e); k.Clock == "roll" && e.At.Before(k.Deadline.Due) {
-			p.signal(ctx, procedure.RollSignal, nil)
+		if k := decodePayload[procedure.Clocked](p.timeline, e); k.Clock == "roll" && e.At.Before(k.Deadline.Due) {
+			p.sendSignal(ctx, procedure.RollSignal, nil)
 		}
 	}
 }
 
 // sendSignal sends a signal to the simulated workflow and waits until it is blocked again.
-func (p *simulation) signal(ctx workflow.Context, name string, payload any) {
+func (p *simulation) sendSignal(ctx workflow.Context, name string, payload any) {
 	p.signalChannel(ctx, name).SendAsync(payload)
 	p.sleep(ctx, 0)
 }

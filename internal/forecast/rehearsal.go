@@ -127,26 +127,26 @@ func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 	for ; r.read < len(r.timeline.events); r.read++ {
 		switch e := r.timeline.events[r.read]; e.Type {
 		case procedure.StageEntered:
-			stage := payload[procedure.Entered](r.timeline, e).Stage
+			stage := decodePayload[procedure.Entered](r.timeline, e).Stage
 			if strings.HasSuffix(stage, procedure.ChildStartSuffix) {
 				r.asked[stage] = &flow.Step{Line: stage, Result: flow.Result{Answer: flow.FileChild}}
 			} else if step := r.takeStep(stage); step != nil {
 				r.asked[stage] = step
 			}
 		case procedure.StageLeft:
-			delete(r.asked, payload[procedure.Left](r.timeline, e).Stage)
+			delete(r.asked, decodePayload[procedure.Left](r.timeline, e).Stage)
 		case procedure.ClockStarted:
-			if k := payload[procedure.Clocked](r.timeline, e); k.Clock == r.late {
+			if k := decodePayload[procedure.Clocked](r.timeline, e); k.Clock == r.late {
 				r.late, r.idle = "", k.Deadline.Due.Add(10*time.Hour)
 			}
 		case procedure.NoticePosted:
-			r.raiseObjection(ctx, payload[procedure.Posted](r.timeline, e))
+			r.raiseObjection(ctx, decodePayload[procedure.Posted](r.timeline, e))
 		case procedure.ObjectionRaised:
-			r.objections = append(r.objections, payload[procedure.Objected](r.timeline, e).No)
+			r.objections = append(r.objections, decodePayload[procedure.Objected](r.timeline, e).No)
 		case procedure.ChildOpened:
-			child := payload[procedure.Child](r.timeline, e)
+			child := decodePayload[procedure.Child](r.timeline, e)
 			if step := r.takeStep(flow.LineOf(child.Key)); step != nil {
-				r.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer), Vote: step.Vote()}})
+				r.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer), Vote: step.Vote()}})
 			}
 		}
 	}
@@ -220,19 +220,19 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 	d := newTimeline()
 	for _, e := range events {
 		if e.Type == procedure.StageEntered {
-			ofStage[payload[procedure.Entered](d, e).Title] = true
+			ofStage[decodePayload[procedure.Entered](d, e).Title] = true
 		}
 		clocked := e.Type == procedure.ClockStarted || e.Type == procedure.ClockStopped
-		if clocked && ofStage[payload[procedure.Clocked](d, e).Title] ||
+		if clocked && ofStage[decodePayload[procedure.Clocked](d, e).Title] ||
 			slices.Contains([]procedure.EventType{procedure.StageEntered, procedure.StageLeft, procedure.WaitClosed, procedure.TaskRedated}, e.Type) {
 			continue
 		}
 		text, _ := e.Text()
 		if e.Type == procedure.NoticePosted {
-			text += "「" + payload[procedure.Posted](d, e).Text + "」"
+			text += "「" + decodePayload[procedure.Posted](d, e).Text + "」"
 		}
 		if e.Type == procedure.LetterIssued {
-			l := payload[procedure.IssuedLetter](d, e)
+			l := decodePayload[procedure.IssuedLetter](d, e)
 			text += "「" + strings.Join(strings.Fields(l.Salutation()+l.Fill(l.Text+"\n"+l.Signed)), " ") + "」"
 		}
 		lines = append(lines, procedure.DiaryLine{At: e.At, Type: e.Type, Text: text})

@@ -50,7 +50,7 @@ func newTimeline() *timeline {
 }
 
 // decodePayload decodes an event's payload, and stores the first decoding error in d.err.
-func payload[P any](d *timeline, e procedure.Event) (p P) {
+func decodePayload[P any](d *timeline, e procedure.Event) (p P) {
 	d.err = cmp.Or(d.err, json.Unmarshal(e.Data, &p))
 	return p
 }
@@ -71,26 +71,26 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 		d.seq = e.Seq
 		switch e.Type {
 		case procedure.TaskOpened:
-			o := payload[procedure.Opened](d, e)
+			o := decodePayload[procedure.Opened](d, e)
 			t := &task{Opened: o, seat: o.Holder}
 			t.span = span{step: d.nextStepID(o.Stage+o.Added, o.Holder.Unit), title: o.Title, from: e.At, of: t}
 			d.tasks[o.Task], d.spans = t, append(d.spans, &t.span)
 		case procedure.WaitOpened:
-			w := payload[procedure.Waiting](d, e)
+			w := decodePayload[procedure.Waiting](d, e)
 			d.waits[w.Wait] = &span{step: d.nextStepID("wait:"+w.What, ""), title: w.For, from: e.At, endless: w.Until == nil}
 			d.spans = append(d.spans, d.waits[w.Wait])
 		case procedure.WaitClosed:
-			if s := d.waits[payload[procedure.Waiting](d, e).Wait]; s != nil {
+			if s := d.waits[decodePayload[procedure.Waiting](d, e).Wait]; s != nil {
 				s.to = e.At
 			}
 		case procedure.ClockStarted:
-			d.provisional = d.provisional || payload[procedure.Clocked](d, e).Deadline.Provisional
+			d.provisional = d.provisional || decodePayload[procedure.Clocked](d, e).Deadline.Provisional
 		case procedure.BallotCounted:
 			d.counts++
 		case procedure.CaseClosed:
-			d.outcome, d.ended = new(payload[procedure.Closed](d, e).Outcome), calendar.DateOf(e.At)
+			d.outcome, d.ended = new(decodePayload[procedure.Closed](d, e).Outcome), calendar.DateOf(e.At)
 		default:
-			if t := d.tasks[payload[struct{ Task string }](d, e).Task]; t != nil {
+			if t := d.tasks[decodePayload[struct{ Task string }](d, e).Task]; t != nil {
 				d.updateTask(t, e)
 			}
 		}
@@ -100,18 +100,18 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 func (d *timeline) updateTask(t *task, e procedure.Event) {
 	switch e.Type {
 	case procedure.TaskMoved:
-		m := payload[procedure.Moved](d, e)
+		m := decodePayload[procedure.Moved](d, e)
 		t.Holder, t.to = m.Holder, time.Time{}
 		t.helper = m.How == procedure.ActDelegate || t.helper && m.How == procedure.ActTransfer
 	case procedure.TaskBlocked, procedure.TaskUnblocked:
 		t.blocked = e.Type == procedure.TaskBlocked
 	case procedure.TaskRedated:
-		r := payload[procedure.Redated](d, e)
+		r := decodePayload[procedure.Redated](d, e)
 		t.Due, t.Day = r.Due, r.Day
 	case procedure.TaskAnswered:
-		t.to, t.late = e.At, payload[procedure.Answered](d, e).Late
+		t.to, t.late = e.At, decodePayload[procedure.Answered](d, e).Late
 	case procedure.TaskClosed:
-		t.to, t.silent = e.At, payload[procedure.Dropped](d, e).Reason() == procedure.DropSilent
+		t.to, t.silent = e.At, decodePayload[procedure.Dropped](d, e).Reason() == procedure.DropSilent
 		t.unused = !t.silent
 	case procedure.TaskReopened:
 		t.to = time.Time{}

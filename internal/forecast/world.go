@@ -116,7 +116,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "EndVoting":
 		return args[0].(ballot.Ending).LateEntry, nil
 	case "CountPoll":
-		if why := p.countRefusal(); why != "" {
+		if why := p.recordedCountRefusal(); why != "" {
 			return ballot.Tally{Why: why}, nil
 		}
 		if p.Tally != nil {
@@ -148,7 +148,7 @@ func (p *simulation) openChild(key string) procedure.Child {
 		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
 			continue
 		}
-		if child := payload[procedure.Child](p.timeline, e); child.Key == key {
+		if child := decodePayload[procedure.Child](p.timeline, e); child.Key == key {
 			earlier--
 			if earlier < 0 {
 				return child

@@ -119,7 +119,7 @@ func ReadNames(cell string, known int) (names, more []string) {
 	doubt := false
 	for _, name := range names {
 		words := looseSeparators.Split(name, -1)
-		if len(words) < 2 || organisationEnding.MatchString(name) || !strings.ContainsFunc(name, isHan) || slices.ContainsFunc(words, isTooShort) {
+		if len(words) < 2 || organisationEnding.MatchString(name) || !strings.ContainsFunc(name, isHan) || slices.ContainsFunc(words, isTooShortForName) {
 			words = []string{name}
 		}
 		more, doubt = append(more, words...), doubt || len(words) > 1
@@ -139,7 +139,7 @@ func splitIntoNames(names []string, between *regexp.Regexp, n int) []string {
 		words = append(words, between.Split(name, -1)...)
 	}
 	switch {
-	case len(words) == n && !slices.ContainsFunc(words, isTooShort):
+	case len(words) == n && !slices.ContainsFunc(words, isTooShortForName):
 		return words
 	case len(words) <= n || len(words) > most:
 		return nil
@@ -155,11 +155,11 @@ func splitIntoNames(names []string, between *regexp.Regexp, n int) []string {
 			return
 		}
 		name, rest := rest[0], rest[1:]
-		if !isTooShort(name) {
+		if !isTooShortForName(name) {
 			cut(append(done, name), rest)
 		}
 		for _, at := range between.FindAllStringIndex(name, -1) {
-			if head := name[:at[0]]; !isTooShort(head) {
+			if head := name[:at[0]]; !isTooShortForName(head) {
 				cut(append(done, head), append([]string{name[at[1]:]}, rest...))
 			}
 		}
@@ -177,6 +177,6 @@ var surnameFirst = regexp.MustCompile(`^[A-Za-z][A-Za-z' -]*[,，] ?[A-Za-z][A-Z
 // organisationEnding is how names end that often have a space or 和 in them and are one owner.
 var organisationEnding = regexp.MustCompile(`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`)
 
-func isTooShort(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
+func isTooShortForName(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }

@@ -53,8 +53,8 @@ type Module struct {
 	Close func()
 }
 
-// Entry returns a menu with the named entry if shown is true, else nil.
-func Entry(name string, shown bool) []string {
+// MenuEntry returns a menu with the named entry if shown is true, else nil.
+func MenuEntry(name string, shown bool) []string {
 	if !shown {
 		return nil
 	}

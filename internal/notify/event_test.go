@@ -28,7 +28,7 @@ func TestACopySaysWhyItIsSent(t *testing.T) {
 		require.NoError(t, err)
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)
-		l, err := words.Write(notify.FieldsOf(m, notify.Person{Name: "李四"}))
+		l, err := words.Render(notify.FieldsOf(m, notify.Person{Name: "李四"}))
 		require.NoError(t, err)
 		require.Regexp(t, c.want+"$", l.Text)
 	}

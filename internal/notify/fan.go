@@ -17,8 +17,8 @@ type Tick struct {
 	Channels []Channel // that are set up
 }
 
-// Ready reports whether a channel is configured.
-func (t Tick) Ready(c Channel) bool { return c == InApp || slices.Contains(t.Channels, c) }
+// IsConfigured reports whether a channel is configured.
+func (t Tick) IsConfigured(c Channel) bool { return c == InApp || slices.Contains(t.Channels, c) }
 
 // Fanned holds the statistics of one fan-out.
 type Fanned struct {
@@ -40,8 +40,8 @@ type Result struct {
 	At       time.Time // case time
 }
 
-// ID returns the deterministic id of a delivery, derived from message, user and channel.
-func ID(source, user string, c Channel) string {
+// DeliveryID returns the deterministic id of a delivery, derived from message, user and channel.
+func DeliveryID(source, user string, c Channel) string {
 	sum := sha256.Sum256([]byte(source + "\x00" + user + "\x00" + string(c)))
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:16]))
 }
@@ -64,7 +64,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	}
 	var list []Delivery
 	ways := c.ChannelsFor(r, t.Channels)
-	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.HasAddress(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS)
+	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.HasAddress(SMS) && t.IsConfigured(SMS) && !slices.Contains(ways, SMS)
 	if standby {
 		ways = append(ways, SMS)
 	}
@@ -73,7 +73,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	}
 	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
-			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
+			ID: DeliveryID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
 			Held: c.EarliestSendTime(m, ch, t.Case), Digest: c.InDigest(m), Letter: l, Message: m,
 		}
 		switch {
@@ -81,7 +81,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 			d.State, d.SentAt = Sent, &t.Case
 		case ch == SMS && standby:
 			d.Held, d.Reason = d.Held.Add(standbyDelay), Standby
-		case !t.Ready(ch):
+		case !t.IsConfigured(ch):
 			d.State, d.Reason = Failed, Unconfigured(ch)
 		}
 		list = append(list, d)

@@ -98,7 +98,7 @@ func render(t *testing.T, m notify.Message, name string) notify.Letter {
 	t.Helper()
 	words, err := notify.Default(m.Kind).Parse()
 	require.NoError(t, err)
-	letter, err := words.Write(notify.FieldsOf(m, notify.Person{Name: name}))
+	letter, err := words.Render(notify.FieldsOf(m, notify.Person{Name: name}))
 	require.NoError(t, err)
 	return letter
 }

@@ -130,7 +130,7 @@ func TestTemplates(t *testing.T) {
 		words, err := notify.Default(k).Parse()
 		require.NoError(t, err, k)
 		for _, f := range notify.Samples(k) {
-			l, err := words.Write(f)
+			l, err := words.Render(f)
 			require.NoError(t, err)
 			require.NotContains(t, l.Subject+l.Text, "<no value>")
 			require.NotContains(t, l.Text, "（）")
@@ -186,7 +186,7 @@ func TestMarkup(t *testing.T) {
 	t.Parallel()
 	words, err := notify.Default(notify.Urged).Parse()
 	require.NoError(t, err)
-	l, err := words.Write(notify.Fields{
+	l, err := words.Render(notify.Fields{
 		Name: "<script>alert(1)</script>", Case: "XW-ZR-2026-014", From: "a&b\"'", Task: "会审",
 		Title: "[点我](https://evil.example)\r\nBcc: x@y.z\u2028<b>粗</b>",
 	})
@@ -247,7 +247,7 @@ func TestOf(t *testing.T) {
 		}
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)
-		l, err := words.Write(notify.FieldsOf(m, notify.Person{Name: "示例-李四"}))
+		l, err := words.Render(notify.FieldsOf(m, notify.Person{Name: "示例-李四"}))
 		require.NoError(t, err)
 		require.NotContains(t, l.Text, "机密", "no opinions")
 		require.Contains(t, l.Text, kase.Number)
@@ -264,7 +264,7 @@ func TestOf(t *testing.T) {
 		require.NoError(t, err)
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)
-		l, err := words.Write(notify.FieldsOf(m, notify.Person{Name: "示例-李四"}))
+		l, err := words.Render(notify.FieldsOf(m, notify.Person{Name: "示例-李四"}))
 		require.NoError(t, err)
 		require.Contains(t, l.Text, want)
 	}
@@ -272,9 +272,9 @@ func TestOf(t *testing.T) {
 
 func TestIDs(t *testing.T) {
 	t.Parallel()
-	id := notify.ID("XW-ZR-2026-014.9", "li", notify.Mail)
-	require.Equal(t, id, notify.ID("XW-ZR-2026-014.9", "li", notify.Mail))
-	require.NotEqual(t, id, notify.ID("XW-ZR-2026-014.9", "li", notify.InApp))
-	require.NotEqual(t, id, notify.ID("XW-ZR-2026-014.9", "wang", notify.Mail))
+	id := notify.DeliveryID("XW-ZR-2026-014.9", "li", notify.Mail)
+	require.Equal(t, id, notify.DeliveryID("XW-ZR-2026-014.9", "li", notify.Mail))
+	require.NotEqual(t, id, notify.DeliveryID("XW-ZR-2026-014.9", "li", notify.InApp))
+	require.NotEqual(t, id, notify.DeliveryID("XW-ZR-2026-014.9", "wang", notify.Mail))
 	require.Regexp(t, "^[a-z2-7]{26}$", id)
 }

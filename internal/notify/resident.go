@@ -75,7 +75,7 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
 	d := Delivery{
-		ID: ID(m.Source, who.User, SMS), Channel: SMS, Person: Person{User: who.User, Name: who.Name}, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At,
+		ID: DeliveryID(m.Source, who.User, SMS), Channel: SMS, Person: Person{User: who.User, Name: who.Name}, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At,
 		State: Queued, Held: DefaultQuietHours().EarliestSendTime(m, SMS, t.Case), Message: m,
 		Letter: Letter{Subject: m.Kind.Title(), Text: Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text()},
 	}

@@ -22,7 +22,7 @@ func TestAnSMSCarriesNoSignatureOrAddressThatAUserTyped(t *testing.T) {
 		"3 号楼 B1，宽 2.5m，No.3 门口。A 座":         "3 号楼 B1，宽 2.5m，No.3 门口。A 座",
 	} {
 		for _, fields := range []Fields{{Title: typed}, {Items: []Fields{{Remark: typed}}}} {
-			letter, err := words.Write(fields)
+			letter, err := words.Render(fields)
 			require.NoError(t, err)
 			require.Equal(t, "【星梧区】"+want+"，见 oa.example.cn", letter.Short())
 			require.Contains(t, letter.Text, typed, "other channels show the text as it was typed")

@@ -152,14 +152,14 @@ func (t Template) Parse() (Words, error) {
 		return w, err
 	}
 	for _, s := range Samples(t.Kind) {
-		l, err := w.Write(s)
+		l, err := w.Render(s)
 		switch {
 		case err != nil:
 			return w, err
 		case strings.TrimSpace(l.Subject) == "":
-			return w, badTemplate(SubjectPart, "用示例填写后是空的。")
+			return w, newPartError(SubjectPart, "用示例填写后是空的。")
 		case strings.TrimSpace(l.Text) == "":
-			return w, badTemplate(TextPart, "用示例填写后是空的。")
+			return w, newPartError(TextPart, "用示例填写后是空的。")
 		}
 	}
 	return w, nil
@@ -185,27 +185,27 @@ func (e *PartError) Error() string { return e.Refusal.Error() }
 // Unwrap returns the refusal.
 func (e *PartError) Unwrap() error { return e.Refusal }
 
-func badTemplate(part, format string, args ...any) error {
+func newPartError(part, format string, args ...any) error {
 	return &PartError{part, procedure.Errorf(procedure.Invalid, CodeTemplate, partTitles[part]+format, args...)}
 }
 
 // parsePart parses the subject or the text of a template, and refuses one that is empty, too long or uses forbidden actions.
 func parsePart(part, source string) (*template.Template, error) {
 	if strings.TrimSpace(source) == "" {
-		return nil, badTemplate(part, "没有写。")
+		return nil, newPartError(part, "没有写。")
 	}
 	if len([]rune(source)) > maxSource {
-		return nil, badTemplate(part, "至多 %d 字。", maxSource)
+		return nil, newPartError(part, "至多 %d 字。", maxSource)
 	}
 	t, err := template.New(partTitles[part]).Parse(source)
 	if err != nil {
-		return nil, badTemplate(part, "写法有误：%s。", translateError(err))
+		return nil, newPartError(part, "写法有误：%s。", translateError(err))
 	}
 	if len(t.Templates()) > 1 || t.Tree == nil {
-		return nil, badTemplate(part, "里不能定义别的模板。")
+		return nil, newPartError(part, "里不能定义别的模板。")
 	}
 	if err := checkNode(t.Root); err != nil {
-		return nil, badTemplate(part, "：%s。", err.Error())
+		return nil, newPartError(part, "：%s。", err.Error())
 	}
 	return t, nil
 }
@@ -297,13 +297,13 @@ func checkPipe(p *parse.PipeNode) error {
 
 // Render fills the template with f, and returns the subject, the text and the text for an SMS. They are plain text, which each
 // channel escapes as it needs.
-func (w Words) Write(f Fields) (Letter, error) {
+func (w Words) Render(f Fields) (Letter, error) {
 	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
-		return Letter{}, badTemplate(SubjectPart, "不能填写：%s。", translateError(err))
+		return Letter{}, newPartError(SubjectPart, "不能填写：%s。", translateError(err))
 	}
 	if err := cmp.Or(w.text.Execute(&text, f), w.text.Execute(&sms, f.cleanForSMS())); err != nil {
-		return Letter{}, badTemplate(TextPart, "不能填写：%s。", translateError(err))
+		return Letter{}, newPartError(TextPart, "不能填写：%s。", translateError(err))
 	}
 	l := Letter{Subject: truncate(oneLine(subject.String()), maxSubject), Text: truncate(strings.TrimSpace(text.String()), maxText)}
 	if sms.String() != text.String() {

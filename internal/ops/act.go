@@ -88,7 +88,7 @@ func (e Entry) describeConflict(now time.Time) string {
 	if !known {
 		what = "更新了它"
 	}
-	return e.formatConflict(trimStop(what), now)
+	return e.formatConflict(trimFullStop(what), now)
 }
 
 // formatConflict returns the sentence that the entry's author was first to do what.
@@ -100,7 +100,7 @@ func (e Entry) formatConflict(what string, now time.Time) string {
 	return who + "已先一步在" + formatDayAndTime(e.At, now) + what
 }
 
-func trimStop(text string) string { return strings.TrimSuffix(text, "。") }
+func trimFullStop(text string) string { return strings.TrimSuffix(text, "。") }
 
 func formatDayAndTime(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")

@@ -67,7 +67,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		f := newFinding(item)
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
 		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
-			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeReading(item, now)))
+			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeLastRead(item, now)))
 		found = append(found, f)
 	}
 	return found, nil
@@ -83,7 +83,7 @@ func newFinding(item awaited.Item) Finding {
 }
 
 // describeLastRead returns a clause that says when an item was last opened, or that it never was.
-func describeReading(item awaited.Item, now time.Time) string {
+func describeLastRead(item awaited.Item, now time.Time) string {
 	if item.ReadAt == nil {
 		return "还没有查看过"
 	}

@@ -47,7 +47,7 @@ func describeSilence(item awaited.Item, days int, now time.Time) Finding {
 	before, after := "等 ", ""
 	switch item.Reason {
 	case awaited.Task:
-		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。", item.Title, lasted, item.Day.Seen(now), describeReading(item, now))
+		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。", item.Title, lasted, item.Day.Seen(now), describeLastRead(item, now))
 	case awaited.Lapses:
 		before = ""
 		after = fmt.Sprintf("的「%s」已连续 %d 次%s，这一次也还没有办。", item.Title, item.Lapsed, procedure.WhySilent)

@@ -70,7 +70,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 		if n := len(one.Cases); n > 1 {
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person, " 的提醒未送达："+f.Channel+"，"+trimStop(f.Why)+more+"。")
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person, " 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
 	return append(found, channelFindings(shared)...), nil
 }
@@ -94,7 +94,7 @@ func channelFindings(list []FailedDelivery) []Finding {
 			listed[[2]string{cause, f.Case}] = true
 			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去", fmt.Sprintf("：%s。%d 条没有送达。", trimStop(f.Why), counts[cause]))
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去", fmt.Sprintf("：%s。%d 条没有送达。", trimFullStop(f.Why), counts[cause]))
 	}
 	return found
 }

@@ -34,7 +34,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 // isAwaitedBy reports whether a wait is for the end of the deadline's period. A wait for voters is not.
 func (d Deadline) isAwaitedBy(w Wait) bool {
 	if w.What == "" {
-		return formerAwaits(w, d)
+		return isLegacyWaitFor(w, d)
 	}
 	return w.Court == procedure.Time && w.What == d.Clock
 }

@@ -57,7 +57,7 @@ type Case struct {
 // in a public procedure: elsewhere an applicant may have typed the mark into the title.
 func (c Case) IsEmergency() bool {
 	if c.Urgency == "" {
-		return formerEmergency(c.Title)
+		return hasEmergencyTitle(c.Title)
 	}
 	return c.Urgency == procedure.Emergency
 }

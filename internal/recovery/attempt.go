@@ -51,7 +51,7 @@ var (
 func (a *attempt) Emitted(e procedure.Event) {
 	switch {
 	case a.failure != nil:
-	case a.matched == len(a.events) || !matches(a.events[a.matched], e):
+	case a.matched == len(a.events) || !eventsMatch(a.events[a.matched], e):
 		a.failure = fmt.Errorf("%w: %s", errDiffers, e.Type) // it is logged, and a payload may name people
 	default:
 		a.matched, a.silentMoves = a.matched+1, 0
@@ -95,7 +95,7 @@ type option func(key string) (workflows.Move, bool)
 // Next chooses the next input for the blocked workflow and appends it to the script. It returns false when the script is complete or the
 // attempt has failed. It implements workflows.Source.
 func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
-	a.noteSignals(b)
+	a.recordSentSignals(b)
 	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {
 		return workflows.Move{}, false
 	}

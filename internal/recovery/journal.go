@@ -37,7 +37,7 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 		out.sent = append(out.sent, Signal(signal))
 	}
 	for i, e := range events {
-		if i >= len(result.Events) || !matches(e, result.Events[i]) {
+		if i >= len(result.Events) || !eventsMatch(e, result.Events[i]) {
 			out.noteMismatch(s, e, errDiffers)
 			return nil
 		}

@@ -9,7 +9,7 @@ import (
 
 // eventsMatch reports whether an emitted event equals a recorded one in what happened. Wording and exact times are ignored: a later
 // release may word an event differently or say more, and a move's time may be off by the duration of an activity.
-func matches(recorded, emitted procedure.Event) bool {
+func eventsMatch(recorded, emitted procedure.Event) bool {
 	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
 		return false
 	}

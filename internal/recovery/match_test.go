@@ -26,11 +26,11 @@ func TestMatches(t *testing.T) {
 		event := func(data string) procedure.Event {
 			return procedure.Event{Type: procedure.TaskOpened, Data: json.RawMessage(data)}
 		}
-		require.Equal(t, want, matches(event(recorded), event(emitted)), emitted)
+		require.Equal(t, want, eventsMatch(event(recorded), event(emitted)), emitted)
 	}
 	e := procedure.Event{Type: procedure.TaskRead, Command: "c", Actor: procedure.Actor{User: "u"}}
-	require.True(t, matches(e, e))
+	require.True(t, eventsMatch(e, e))
 	for _, other := range []procedure.Event{{Type: procedure.TaskUrged, Command: "c", Actor: e.Actor}, {Type: e.Type, Actor: e.Actor}, {Type: e.Type, Command: "c"}} {
-		require.False(t, matches(e, other), other)
+		require.False(t, eventsMatch(e, other), other)
 	}
 }

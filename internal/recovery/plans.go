@@ -75,7 +75,7 @@ func (a *attempt) likelihood(c *workflows.Call) (score int) {
 	if len(o.tasks) > 0 && o.tasks[0].Lane == c.Lane {
 		score++
 	}
-	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || len(o.tasks) > 0 && seatOf(o.tasks[0]).Unit == r.Target) {
+	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target) {
 		score += 2
 	}
 	return score + 1
@@ -176,7 +176,7 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 }
 
 // plannedHolderOf returns the holder that the plan named for a task, before any recusal or replacement.
-func seatOf(t procedure.Opened) procedure.Holder {
+func plannedHolderOf(t procedure.Opened) procedure.Holder {
 	if t.Recused != nil {
 		return t.Recused.From
 	}
@@ -192,7 +192,7 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 	}
 	var recorded []procedure.Holder
 	for _, t := range tasks {
-		if seat := seatOf(t); !seat.IsMissing() && !slices.Contains(recorded, seat) {
+		if seat := plannedHolderOf(t); !seat.IsMissing() && !slices.Contains(recorded, seat) {
 			recorded = append(recorded, seat)
 		}
 	}
@@ -212,7 +212,7 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 	a.seated[round] = p.Holders
 
 	for i, h := range p.Holders {
-		at := slices.IndexFunc(tasks, func(t procedure.Opened) bool { return seatOf(t) == h })
+		at := slices.IndexFunc(tasks, func(t procedure.Opened) bool { return plannedHolderOf(t) == h })
 		if at < 0 {
 			if slices.Contains(today.Unmanned, slices.Index(today.Holders, h)) {
 				p.Unmanned = append(p.Unmanned, i)
@@ -327,7 +327,7 @@ func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.
 	maps.Copy(superiors, today.Superiors)
 	for i, t := range tasks {
 		if to := a.recordedSuperior(tasks[i:i+1], false); to != nil {
-			superiors[seatOf(t).Unit] = *to
+			superiors[plannedHolderOf(t).Unit] = *to
 		}
 	}
 	return superiors

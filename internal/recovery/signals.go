@@ -34,7 +34,7 @@ func (s Signal) isDemand() bool {
 }
 
 // recordSentSignals adds to a.sent the signals to other cases that the workflow has issued since the last move.
-func (a *attempt) noteSignals(b workflows.Blocked) {
+func (a *attempt) recordSentSignals(b workflows.Blocked) {
 	for _, c := range b.Calls {
 		if c.ID > a.lastCall && c.Activity == nil && a.failure == nil {
 			a.sent = append(a.sent, Signal{c.Args[0].(workflows.Outgoing), b.Now})

@@ -23,7 +23,7 @@ func (p *Provider) Try(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := p.tryKeys(ctx, at); err != nil {
+	if err := p.checkSigningKeys(ctx, at); err != nil {
 		return fmt.Errorf("jwks_uri: %w", err)
 	}
 	a := Attempt{Secret: rand.Text()}
@@ -43,7 +43,7 @@ func (p *Provider) Try(ctx context.Context) error {
 }
 
 // checkSigningKeys returns an error unless the provider's jwks_uri serves at least one key.
-func (p *Provider) tryKeys(ctx context.Context, at *oidc.Provider) error {
+func (p *Provider) checkSigningKeys(ctx context.Context, at *oidc.Provider) error {
 	var said claims
 	if err := at.Claims(&said); err != nil {
 		return err

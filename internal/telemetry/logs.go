@@ -24,7 +24,7 @@ func (k maskingHandler) Handle(ctx context.Context, r slog.Record) error {
 	if k.measures != nil {
 		k.measures.lines.WithLabelValues(strings.ToLower(r.Level.String())).Inc()
 	}
-	clean := slog.NewRecord(r.Time, r.Level, mask(r.Message), r.PC)
+	clean := slog.NewRecord(r.Time, r.Level, maskPersonalData(r.Message), r.PC)
 	r.Attrs(func(a slog.Attr) bool {
 		clean.AddAttrs(maskAttr(a))
 		return true
@@ -50,9 +50,9 @@ func maskAttr(a slog.Attr) slog.Attr {
 	v := a.Value.Resolve()
 	switch v.Kind() {
 	case slog.KindString:
-		return slog.String(a.Key, mask(v.String()))
+		return slog.String(a.Key, maskPersonalData(v.String()))
 	case slog.KindAny:
-		return slog.String(a.Key, mask(fmt.Sprint(v.Any())))
+		return slog.String(a.Key, maskPersonalData(fmt.Sprint(v.Any())))
 	case slog.KindGroup:
 		list := make([]any, 0, len(v.Group()))
 		for _, inner := range v.Group() {
@@ -67,7 +67,7 @@ func maskAttr(a slog.Attr) slog.Attr {
 // characters of a personal code, in groups of four.
 var personalPattern = regexp.MustCompile(`\b(?:1[3-9][0-9]{9}|[1-9][0-9]{16}[0-9Xx]|[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})\b`)
 
-func mask(text string) string {
+func maskPersonalData(text string) string {
 	if len(text) < 11 { // shorter than the shortest
 		return text
 	}

@@ -43,8 +43,8 @@ func NewMeasures() *Measures {
 // Registry returns the registry, for adding further metrics.
 func (m *Measures) Registry() *prometheus.Registry { return m.registry }
 
-// Answered records a completed request. route is a route pattern. A stream's duration is not recorded.
-func (m *Measures) Answered(method, route string, status int, took time.Duration, stream bool) {
+// RecordRequest records a completed request. route is a route pattern. A stream's duration is not recorded.
+func (m *Measures) RecordRequest(method, route string, status int, took time.Duration, stream bool) {
 	method = methodLabel(method)
 	m.requests.WithLabelValues(method, route, strconv.Itoa(status)).Inc()
 	if !stream {
@@ -72,7 +72,7 @@ const (
 	scrapeTimeout = 10 * time.Second
 )
 
-func (m *Measures) handler() http.Handler {
+func (m *Measures) metricsHandler() http.Handler {
 	return promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
 		ErrorHandling: promhttp.ContinueOnError, MaxRequestsInFlight: scrapers, Timeout: scrapeTimeout})
 }

@@ -10,7 +10,7 @@ import (
 const dingTalkSubject = 1024 // characters
 
 // callTodoAPI calls the to-do API for an owner, and counts the call against the monthly quota.
-func (d *dingTalk) todoCall(ctx context.Context, method, owner, path string, body object, answer any) error {
+func (d *dingTalk) callTodoAPI(ctx context.Context, method, owner, path string, body object, answer any) error {
 	return d.countCall(ctx, d.withAccessToken(ctx, func(token string) error {
 		return d.callWithStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
 	}))
@@ -39,7 +39,7 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 		body["dueTime"] = t.Due.UnixMilli()
 	}
 	var got struct{ ID string }
-	err := d.todoCall(ctx, http.MethodPost, t.Owner, "/tasks", body, &got)
+	err := d.callTodoAPI(ctx, http.MethodPost, t.Owner, "/tasks", body, &got)
 	switch {
 	case hasVendorMessage(err, "task exist"):
 		return d.FindTodo(ctx, t)
@@ -57,7 +57,7 @@ func (d *dingTalk) FindTodo(ctx context.Context, t Todo) (string, error) {
 			NextToken string
 			TodoCards []struct{ TaskID, SourceID string }
 		}
-		if err := d.todoCall(ctx, http.MethodPost, t.Owner, "/org/tasks/query", query, &got); err != nil {
+		if err := d.callTodoAPI(ctx, http.MethodPost, t.Owner, "/org/tasks/query", query, &got); err != nil {
 			return "", err
 		}
 		for _, c := range got.TodoCards {
@@ -85,7 +85,7 @@ func (d *dingTalk) CloseTodo(ctx context.Context, t Todo) error {
 
 func (d *dingTalk) updateTodo(ctx context.Context, t Todo, change object) error {
 	var got struct{ Result bool }
-	err := d.todoCall(ctx, http.MethodPut, t.Owner, "/tasks/"+url.PathEscape(t.Remote), change, &got)
+	err := d.callTodoAPI(ctx, http.MethodPut, t.Owner, "/tasks/"+url.PathEscape(t.Remote), change, &got)
 	switch {
 	case hasVendorMessage(err, "task not exist"): // its owner has deleted it
 		return nil

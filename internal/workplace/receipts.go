@@ -33,7 +33,7 @@ const (
 func (l *Link) FollowUp(ctx context.Context, day string) error {
 	err := l.Store.ForgetWorkplaceSends(ctx, l.Now().Add(-keepSends))
 	if list, has := l.App.(TodoList); has {
-		err = errors.Join(err, l.followTodos(ctx, list, day))
+		err = errors.Join(err, l.syncTodos(ctx, list, day))
 	}
 	if receipts, has := l.App.(Receipts); has {
 		err = errors.Join(err, l.followReceipts(ctx, receipts))

@@ -34,7 +34,7 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var stop error
 	for i, p := range parcels {
-		if errs[i] = l.wantTodo(ctx, p); errs[i] != nil {
+		if errs[i] = l.queueTodo(ctx, p); errs[i] != nil {
 			continue
 		}
 		errs[i] = stop
@@ -98,7 +98,7 @@ func (l *Link) newCard(p notify.Parcel, answered int) Card {
 }
 
 // queueTodo stores that the parcel's recipient needs a to-do, if the app has to-dos and the recipient holds the task.
-func (l *Link) wantTodo(ctx context.Context, p notify.Parcel) error {
+func (l *Link) queueTodo(ctx context.Context, p notify.Parcel) error {
 	if _, has := l.App.(TodoList); !has || !p.ForHolder() {
 		return nil
 	}

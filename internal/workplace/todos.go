@@ -48,7 +48,7 @@ type Todo struct {
 var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Minute)}
 
 // syncTodos claims a batch of to-dos that differ from their tasks, updates them at the vendor, and stores the results.
-func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) error {
+func (l *Link) syncTodos(ctx context.Context, vendor TodoList, day string) error {
 	var failure error // of the last call
 	_, err := retry.Loop[Todo]{
 		Policy: todoRetries, Now: l.Now, Timeout: followLimit,
@@ -63,7 +63,7 @@ func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) err
 			if affectsAllCalls(failure) {
 				return failure
 			}
-			failure = l.followTodo(ctx, vendor, t)
+			failure = l.syncTodo(ctx, vendor, t)
 			if !isStoreError(failure) {
 				l.recordPartStatus(ctx, Todos, failure)
 			}
@@ -78,7 +78,7 @@ func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) err
 func isStoreError(err error) bool { return err != nil && !errors.As(err, new(*Error)) }
 
 // syncTodo creates, postpones or closes one to-do at the vendor so that it matches its task, and updates t.
-func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
+func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
 	t.Link = notify.TaskLink(l.PublicURL+"/cases/"+url.PathEscape(t.Case), t.Task)
 	if !t.TaskDeadline.IsZero() {
 		t.Due = t.TaskDeadline.Add(-time.Second) // a period that ends at midnight is due on the day before

@@ -85,12 +85,12 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 		return procedure.Check{}, err
 	}
 	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
-	findings := slices.Concat(withMissingFunds(CheckDecision(form, applied, today), raw), checkStruckDemands(form, reviewed), forbidden)
+	findings := slices.Concat(withMissingFunds(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
 	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
 }
 
 // checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may still ask for it.
-func checkStruckDemands(decided, reviewed Form) []procedure.Finding {
+func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 	var struck []string
 	kept := listBurdens(decided)
 	for i, d := range listBurdens(reviewed) {

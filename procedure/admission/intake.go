@@ -43,7 +43,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
 	var derived map[string]any
 	if who.Case == "" && form.Reapplies == "" {
-		if form.Reapplies, err = i.derivedReapplication(ctx, form, who, c); err != nil {
+		if form.Reapplies, err = i.deriveReapplication(ctx, form, who, c); err != nil {
 			return procedure.Check{}, err
 		}
 		if form.Reapplies != "" {
@@ -139,7 +139,7 @@ func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.File
 		}
 		e := Earlier{State: c.State}
 		if number == f.Reapplies {
-			if e, err = i.loadReappliedCase(ctx, *c, who); err != nil {
+			if e, err = i.claimAndLoadReappliedCase(ctx, *c, who); err != nil {
 				return nil, err
 			}
 		}

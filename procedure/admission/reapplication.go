@@ -42,7 +42,7 @@ func (f Form) findRepeatedRejection(c Context) string {
 
 // deriveReapplication returns the number of the rejected application that a new form counts as repeating, or "". A rejection no
 // longer counts once a later application of the unit for the same work has been admitted.
-func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
+func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
 	number := f.findRepeatedRejection(c)
 	if number == "" {
 		return "", nil
@@ -123,7 +123,7 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 
 // claimAndLoadReappliedCase claims the applicant's unit, and returns the state, the number of reapplications and the reason for
 // rejection of a case that is applied for again. All applications for the same work count against the first.
-func (i intake) loadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
+func (i intake) claimAndLoadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
 	}

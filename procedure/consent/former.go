@@ -14,12 +14,12 @@ var formerNotices = []struct {
 	what  string
 	shown func(Facts) (procedure.Span, procedure.Basis)
 }{
-	{"：清册公示", PaperRoll, Facts.RollDisplay},
-	{"：表决公告", PaperVote, Facts.Display},
-	{"：初步统计结果", PaperProvisional, Facts.Opinions},
-	{"：表决结果公告", PaperResult, Facts.ResultDisplay},
-	{"：居民会议决定公告", PaperMeeting, Facts.ResultDisplay},
-	{"：决算公告", PaperAccounts, Facts.ResultDisplay},
+	{"：清册公示", NoticeRoll, Facts.RollDisplay},
+	{"：表决公告", NoticeVote, Facts.Display},
+	{"：初步统计结果", NoticeProvisional, Facts.Opinions},
+	{"：表决结果公告", NoticeResult, Facts.ResultDisplay},
+	{"：居民会议决定公告", NoticeMeeting, Facts.ResultDisplay},
+	{"：决算公告", NoticeAccounts, Facts.ResultDisplay},
 }
 
 // ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from the title,

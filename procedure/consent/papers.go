@@ -15,12 +15,12 @@ import (
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	PaperRoll        = "roll"        // 清册公示
-	PaperVote        = "vote"        // 表决公告
-	PaperProvisional = "provisional" // 初步统计结果
-	PaperResult      = "result"      // 表决结果公告
-	PaperMeeting     = "meeting"     // 居民会议决定公告
-	PaperAccounts    = "accounts"    // 决算公告
+	NoticeRoll        = "roll"        // 清册公示
+	NoticeVote        = "vote"        // 表决公告
+	NoticeProvisional = "provisional" // 初步统计结果
+	NoticeResult      = "result"      // 表决结果公告
+	NoticeMeeting     = "meeting"     // 居民会议决定公告
+	NoticeAccounts    = "accounts"    // 决算公告
 )
 
 // chapter is a part of a notice under its own heading.
@@ -45,7 +45,7 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		subjects = "户、居民或表决人"
 	}
 	return procedure.Posted{
-		What: PaperRoll, Title: f.Title + "：清册公示", Signed: f.Host, Until: until.String(), Objections: until.String(),
+		What: NoticeRoll, Title: f.Title + "：清册公示", Signed: f.Host, Until: until.String(), Objections: until.String(),
 	}.WithBody(numberChapters(
 		chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
 			r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
@@ -66,7 +66,7 @@ func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, 
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
 	return procedure.Posted{
-		What: PaperVote, Title: f.Title + "：表决公告", Signed: f.Host, Until: d.Notice.Day.String(),
+		What: NoticeVote, Title: f.Title + "：表决公告", Signed: f.Host, Until: d.Notice.Day.String(),
 	}.WithBody(numberChapters(
 		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
 		chapter{"通过后做什么、多少钱、谁出", effect},
@@ -142,7 +142,7 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 // ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	return procedure.Posted{
-		What: PaperProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,
+		What: NoticeProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,
 		Text: "初步统计结果：" + tally + "。对结果有异议的，请在询异期内提出。",
 	}
 }
@@ -154,6 +154,6 @@ func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 		remedy = "决定违反法律、法规的，区、街道可以责令改正（城市居民委员会组织法（2025年修订）第三十一条）。"
 	}
 	return procedure.Posted{
-		What: PaperResult, Title: f.Title + "：表决结果公告", Signed: f.Host, Until: until, Text: "表决结果：" + tally + "。" + remedy,
+		What: NoticeResult, Title: f.Title + "：表决结果公告", Signed: f.Host, Until: until, Text: "表决结果：" + tally + "。" + remedy,
 	}
 }

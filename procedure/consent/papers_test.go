@@ -69,13 +69,13 @@ func TestPaper_OfEachStage(t *testing.T) {
 	require.NoError(t, err)
 	on := procedure.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official(), Roll: &procedure.RollHead{}, Tally: "通过"}
 	for stage, want := range map[string][]any{
-		Roll.Name:           {procedure.Publish, PaperRoll, "2026-11-17"},
-		RollObjections.Name: {Renew, PaperRoll, "2026-11-17"},
-		Scheme.Name:         {procedure.Submit, PaperVote, "2026-11-17"},
-		Witnessing.Name:     {procedure.Agree, PaperProvisional, "2026-11-09"},
-		Settle.Name:         {procedure.Submit, PaperResult, "2026-12-02"},
+		Roll.Name:           {procedure.Publish, NoticeRoll, "2026-11-17"},
+		RollObjections.Name: {Renew, NoticeRoll, "2026-11-17"},
+		Scheme.Name:         {procedure.Submit, NoticeVote, "2026-11-17"},
+		Witnessing.Name:     {procedure.Agree, NoticeProvisional, "2026-11-09"},
+		Settle.Name:         {procedure.Submit, NoticeResult, "2026-12-02"},
 	} {
-		paper, answer, err := intake{}.Paper(filed, stage, on, "")
+		paper, answer, err := intake{}.PreviewNotice(filed, stage, on, "")
 		require.NoError(t, err)
 		require.Equal(t, want, []any{answer, paper.What, paper.Until}, stage)
 	}

@@ -12,12 +12,12 @@ import (
 // Hooks returns the functions with which the polls feature previews a vote's notices and periods.
 func Hooks(r polling.Reads) polling.Hooks {
 	i := intake{r}
-	return polling.Hooks{Paper: i.Paper, Schedule: i.Schedule}
+	return polling.Hooks{Paper: i.PreviewNotice, Schedule: i.Schedule}
 }
 
 // PreviewNotice returns the notice that answering a stage now would publish, and the answer that publishes it. The notice is nil
 // if the stage publishes none, or its roll or tally is missing.
-func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
+func (intake) PreviewNotice(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {
 		return nil, "", err

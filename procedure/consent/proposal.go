@@ -28,7 +28,7 @@ var proposers = map[string]string{
 
 // allowedProposers lists who may propose a vote of each legal kind (业主: 指导规则, with 居委会 where there is no 业委会; 居民: 议题征集;
 // 加梯: those with a direct interest).
-var mayPropose = map[string][]string{
+var allowedProposers = map[string][]string{
 	Owners278: {ByCommittee, ByPetition, ByResidents, ByStreet},
 	Resident:  {ByResidents, ByPeople, ByGrid, ByLocalUnit},
 	UnitLift:  {ByUnitOwners, ByCommittee, ByResidents},
@@ -77,7 +77,7 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
 	}
-	allowed := mayPropose[f.LegalKind]
+	allowed := allowedProposers[f.LegalKind]
 	switch {
 	case proposers[f.Proposer] == "":
 		return say(procedure.Block, "consent.proposer", "proposer", "请选择提议人。")

@@ -25,9 +25,9 @@ const (
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	PaperOpinions = "opinions" // 草案征求意见
-	PaperMeeting  = "notice"   // 会议通知
-	PaperAdopted  = "display"  // 居务公开
+	NoticeOpinions = "opinions" // 草案征求意见
+	NoticeMeeting  = "notice"   // 会议通知
+	NoticeAdopted  = "display"  // 居务公开
 )
 
 // Correct is the answer with which the street orders unlawful parts of a convention to be corrected.
@@ -112,8 +112,8 @@ func Procedure() procedure.Procedure {
 		Prefix:     "GY", Pack: PackID, Initiator: procedure.CommunityDirector, Pauses: street.Role,
 		Stages: []procedure.Stage{Study, Draft, Assembly, Report, Filing, Publication},
 		Displays: []procedure.Display{
-			{What: PaperOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
-			{What: PaperMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
+			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
+			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
 		},
 		Segments: []string{"起草", "决定", "备案", "公布"},
 		Schema:   schema, UI: ui,

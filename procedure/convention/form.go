@@ -39,7 +39,7 @@ var attendanceRules = map[Body]string{
 }
 
 // MeetingNoticeText returns the text of the notice that convenes the meeting.
-func (f Facts) Call() string {
+func (f Facts) MeetingNoticeText() string {
 	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + attendanceRules[f.Body] +
 		"；到会的过半数同意，公约通过。通知期满后开会，时间和地点另行张贴。"
 }

@@ -90,10 +90,10 @@ func TestAnnounce(t *testing.T) {
 		came   int64
 		want   string
 	}{
-		{Study.Name, procedure.Agree, 0, PaperOpinions}, {Study.Name, procedure.Object, 0, ""},
-		{Draft.Name, procedure.Submit, 0, PaperMeeting}, {Draft.Name, procedure.Abandon, 0, ""},
-		{Assembly.Name, procedure.Submit, 50, PaperMeeting}, {Assembly.Name, procedure.Submit, 51, ""},
-		{Report.Name, procedure.Submit, 51, ""}, {Publication.Name, procedure.Publish, 51, PaperAdopted},
+		{Study.Name, procedure.Agree, 0, NoticeOpinions}, {Study.Name, procedure.Object, 0, ""},
+		{Draft.Name, procedure.Submit, 0, NoticeMeeting}, {Draft.Name, procedure.Abandon, 0, ""},
+		{Assembly.Name, procedure.Submit, 50, NoticeMeeting}, {Assembly.Name, procedure.Submit, 51, ""},
+		{Report.Name, procedure.Submit, 51, ""}, {Publication.Name, procedure.Publish, 51, NoticeAdopted},
 	} {
 		facts, err := json.Marshal(Facts{Title: "公约", Host: "居民委员会", Meeting: Meeting{Body: Residents, Eligible: 100, Present: c.came}})
 		require.NoError(t, err)

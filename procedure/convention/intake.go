@@ -26,7 +26,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
 	if who.Stage == Assembly.Name && who.Case != "" {
-		found, err := i.checkHeld(ctx, who.Case, form.Held)
+		found, err := i.checkMeetingDay(ctx, who.Case, form.Held)
 		check.Findings = append(found, check.Findings...)
 		return check, err
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // checkMeetingDay loads the case's last meeting notice, and checks the day of the meeting against it.
-func (i intake) checkHeld(ctx context.Context, number string, held calendar.Date) ([]procedure.Finding, error) {
+func (i intake) checkMeetingDay(ctx context.Context, number string, held calendar.Date) ([]procedure.Finding, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return checkNoticePeriod(held, s), err
 }

@@ -14,7 +14,7 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 	called := calendar.Date{Year: 2026, Month: 6, Day: 2}
 	notice := func(days int, by procedure.Actor) procedure.Event {
 		return procedure.NewEvent(procedure.NoticePosted, called.AddDays(days).Start(), by, "",
-			procedure.Posted{What: PaperMeeting, Least: &calendar.Period{N: 10, Unit: calendar.Day}})
+			procedure.Posted{What: NoticeMeeting, Least: &calendar.Period{N: 10, Unit: calendar.Day}})
 	}
 	events := []procedure.Event{notice(-30, procedure.SystemEngine), notice(0, procedure.SystemEngine), notice(12, procedure.Actor{User: "operator"})}
 	s, err := Fold(events)

@@ -7,14 +7,14 @@ import (
 )
 
 // DisplayNotice returns the title of a display period and its notice. what is the notice's code.
-func (f Facts) Paper(what string) (title string, p procedure.Posted) {
+func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {
-	case PaperOpinions:
+	case NoticeOpinions:
 		title, text = "草案征求意见", "公约草案随本公告张贴。对草案有意见的，请在公示期内向居民委员会提出；是否采纳，定稿时说明。"
-	case PaperMeeting:
-		title, text = f.Body.Name()+"通知", f.Call()
-	case PaperAdopted:
+	case NoticeMeeting:
+		title, text = f.Body.Name()+"通知", f.MeetingNoticeText()
+	case NoticeAdopted:
 		title, text = "居务公开", f.Body.Name()+"已通过本公约（"+f.Result()+"），并报街道备案。全文随本公告张贴。"
 	}
 	return title, procedure.Posted{What: what, Title: f.Title + "：" + title, Signed: f.Host, Text: text}
@@ -24,11 +24,11 @@ func (f Facts) Paper(what string) (title string, p procedure.Posted) {
 func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	switch {
 	case stage == Study.Name && answer == procedure.Agree:
-		return PaperOpinions
+		return NoticeOpinions
 	case stage == Draft.Name && answer == procedure.Submit, stage == Assembly.Name && !f.Valid():
-		return PaperMeeting
+		return NoticeMeeting
 	case stage == Publication.Name:
-		return PaperAdopted
+		return NoticeAdopted
 	}
 	return ""
 }
@@ -43,6 +43,6 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if what == "" {
 		return nil, nil
 	}
-	_, p := f.Paper(what)
+	_, p := f.DisplayNotice(what)
 	return []procedure.Posted{p}, nil
 }

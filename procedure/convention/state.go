@@ -17,7 +17,7 @@ type State struct {
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, nil)
 	for _, n := range s.Notices {
-		if n.What != PaperMeeting || !n.Actor.IsSystem() { // an operator only displays it again
+		if n.What != NoticeMeeting || !n.Actor.IsSystem() { // an operator only displays it again
 			continue
 		}
 		s.Called, s.NoticeDays = calendar.DateOf(n.At), 0

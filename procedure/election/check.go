@@ -29,7 +29,7 @@ func (k *planner) addFinding(level procedure.Weight, code, key, format string, a
 func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
 // checkDays sets each step's earliest day, and adds findings for days that break a legal limit, are out of order or have passed.
-func (k *planner) check() {
+func (k *planner) checkDays() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
 		s := k.steps[i]

@@ -24,7 +24,7 @@ func (c *tally) winners() (names []string) {
 }
 
 // nextBallotHasAllCandidates reports whether the next ballot is the first, or repeats one with too low a turnout.
-func (c *tally) keepsWholeList() bool {
+func (c *tally) nextBallotHasAllCandidates() bool {
 	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
 }
 

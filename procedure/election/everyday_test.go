@@ -52,7 +52,7 @@ func TestEveryElectionDay(t *testing.T) {
 	t.Parallel()
 	cal, figures := calendar.Official(), pack(t)
 	for d := day(t, "2025-03-01"); d.Year < 2028; d = d.AddDays(1) {
-		p, err := Make(cal, Draft{Day: d}, figures)
+		p, err := MakePlan(cal, Draft{Day: d}, figures)
 		require.NoError(t, err)
 		require.Empty(t, broken(p, cal), "%s", d)
 		for _, s := range p.Steps {
@@ -92,7 +92,7 @@ func TestLawBeforeProposal(t *testing.T) {
 		p, err = p.Override(rules.Change{Key: key, Value: days, By: "示例-孙一", Reason: "来不及"})
 		require.NoError(t, err)
 	}
-	got, err := Make(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, p)
+	got, err := MakePlan(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, p)
 	require.NoError(t, err)
 	for key, latest := range map[string]string{"nominees": "2026-11-06", "final": "2026-11-17"} {
 		s, _ := got.Step(key)

@@ -58,7 +58,7 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(s.Started)
 	}
 	if s.repeat != nil {
-		if err := h.progress.resume(*s.repeat, calendar.DateOf(s.Started)); err != nil {
+		if err := h.progress.initFromVoidElection(*s.repeat, calendar.DateOf(s.Started)); err != nil {
 			return nil, err
 		}
 	}

@@ -31,7 +31,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	if who.Case != "" {
-		return form.Review(ctx, i, who, now)
+		return form.CheckStage(ctx, i, who, now)
 	}
 	if form.Repeats != "" {
 		return form.CheckRepeatFiling(ctx, i, who, now)
@@ -46,7 +46,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "day", Message: "请选择选举日"})
 		return check, nil
 	}
-	plan, err := Make(cal, Draft{Day: form.Day, Today: today}, pack)
+	plan, err := MakePlan(cal, Draft{Day: form.Day, Today: today}, pack)
 	if err != nil {
 		return check, err
 	}
@@ -210,7 +210,7 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	if err != nil {
 		return Facts{}, err
 	}
-	plan, err := Make(cal, Draft{Day: f.Day, Partial: f.Partial, Enrolled: f.Enrolled}, pack)
+	plan, err := MakePlan(cal, Draft{Day: f.Day, Partial: f.Partial, Enrolled: f.Enrolled}, pack)
 	if err != nil {
 		return Facts{}, err
 	}

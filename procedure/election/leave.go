@@ -198,7 +198,7 @@ func (f Form) cancellationText(c candidateChanges) string {
 // changedBallotBody returns the part of a notice that says who has left and who stands now.
 func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	contests := f.contests()
-	if !s.last.keepsWholeList() {
+	if !s.last.nextBallotHasAllCandidates() {
 		contests = s.last.nextContests(f)
 	}
 	next := ""

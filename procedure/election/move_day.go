@@ -65,7 +65,7 @@ func (k *checker) checkMovedDay(h *history) error {
 	if !k.form.Day.After(k.today) { // Check has refused it
 		return nil
 	}
-	p, tooSoon, err := k.tryDay(h, k.form.Day)
+	p, tooSoon, err := k.listShortenedPeriods(h, k.form.Day)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (k *checker) checkMovedDay(h *history) error {
 
 // listShortenedPeriods plans the election for another day. It returns the resulting progress, and a sentence for each legal
 // minimum period that the day would cut short.
-func (k *checker) tryDay(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
+func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
 	if p, err = h.progress.afterStage(k.stage, k.today, day); err != nil {
 		return p, nil, err
 	}
@@ -109,7 +109,7 @@ func (k *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
 		day := laterOf(k.form.Day, k.today).AddDays(n)
-		_, tooSoon, err := k.tryDay(h, day)
+		_, tooSoon, err := k.listShortenedPeriods(h, day)
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (k *checker) checkNewElectionLimit(h *history) {
 		return
 	}
 	report := k.Warn
-	if _, tooSoon, err := k.tryDay(h, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
+	if _, tooSoon, err := k.listShortenedPeriods(h, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
 		report = k.Block
 	}
 	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), k.sources.Cite("new_election"))

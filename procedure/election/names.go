@@ -120,7 +120,7 @@ func contestRows(contests []rules.Contest) (rows blocks.Body) {
 
 // nextBallotRows lists the seats and the candidates of the coming ballot.
 func (f Form) nextBallotRows(what string, last *tally) blocks.Body {
-	if what != NoticeAgain && last.keepsWholeList() {
+	if what != NoticeAgain && last.nextBallotHasAllCandidates() {
 		return f.candidateList()
 	}
 	return contestRows(last.nextContests(f))

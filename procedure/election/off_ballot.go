@@ -13,7 +13,7 @@ func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 
 // restoreReserveOrWriteIn cancels the recorded withdrawal or death of a reserve or a write-in, in the form and in h. A restored
 // reserve replaces a candidate who was promoted with fewer votes.
-func (k *checker) restoreOffList(h *history, name string) {
+func (k *checker) restoreReserveOrWriteIn(h *history, name string) {
 	names := []string{name}
 	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
 	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)

@@ -10,7 +10,7 @@ import (
 )
 
 // Notice returns the notice with the code what, as it would be published now. result is a ballot's result in numbers.
-func (f Facts) Paper(what, result string) procedure.Posted {
+func (f Facts) Notice(what, result string) procedure.Posted {
 	set := f.noticeTemplates()
 	p := set[slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == what })]
 	if what == NoticeNewDay && f.OrganisersMoved {

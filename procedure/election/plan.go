@@ -39,7 +39,7 @@ type (
 // MakePlan computes an election's schedule backward from its day, with the figures of an election rule pack; a running case passes
 // its own with Pack.WithValues. It returns an error for an invalid day, a chosen day for a step whose day is computed, and a
 // missing figure.
-func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
+func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
@@ -68,7 +68,7 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 			k.planForward(i)
 		}
 	}
-	k.check()
+	k.checkDays()
 	if k.err != nil {
 		return Plan{}, k.err
 	}

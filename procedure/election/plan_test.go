@@ -31,7 +31,7 @@ func pack(t testing.TB) rules.Pack {
 
 func plan(t testing.TB, d Draft) Plan {
 	t.Helper()
-	p, err := Make(calendar.Official(), d, pack(t))
+	p, err := MakePlan(calendar.Official(), d, pack(t))
 	require.NoError(t, err)
 	return p
 }
@@ -267,14 +267,14 @@ func TestRefusals(t *testing.T) {
 		"the election day twice": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Vote, "2026-11-01")}, "election.step"},
 		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollStep, "")}, "election.step"},
 	} {
-		_, err := Make(calendar.Official(), tc.draft, pack(t))
+		_, err := MakePlan(calendar.Official(), tc.draft, pack(t))
 		var refusal *procedure.Error
 		require.ErrorAs(t, err, &refusal, name)
 		require.Equal(t, tc.code, refusal.Code, name)
 	}
 	other, err := rules.Load("cn.rcl2025.election")
 	require.NoError(t, err)
-	_, err = Make(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, other)
+	_, err = MakePlan(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, other)
 	require.ErrorIs(t, err, &rules.Error{Code: rules.CodeFigureUnknown})
 	require.False(t, errors.As(err, new(*procedure.Error)), "not the user's mistake")
 }

@@ -28,7 +28,7 @@ func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool
 
 func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	p.draft.Day, p.draft.Today = day, today
-	return Make(p.cal, p.draft, p.pack)
+	return MakePlan(p.cal, p.draft, p.pack)
 }
 
 // afterStage returns the progress after a stage is answered today. Only stages from which a period runs change it.
@@ -51,7 +51,7 @@ func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	case SchemeStage:
 		return p.fixWindows(on, day, registration, nominations)
 	case Roll.Name:
-		return p.publishRoll(on, day)
+		return p.recordRollPublication(on, day)
 	case MoveDay.Name, NewDay.Name:
 		delete(chosen, Place.Name) // their notices name the day
 		delete(chosen, Proxies.Name)
@@ -69,7 +69,7 @@ func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 
 // recordRollPublication records that the roll for the election day day was published on the date on. The first publication also
 // fixes the nomination period, anew if the announced one began earlier.
-func (p *progress) publishRoll(on, day calendar.Date) error {
+func (p *progress) recordRollPublication(on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	p.draft.RollFor = day
 	if _, again := chosen[rollStep]; again {
@@ -123,7 +123,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	plan, err := p.plan(f.Day, today)
 	last := -1 // what comes before a step that was taken is over, whether or not anybody noted its day
 	for i, s := range plan.Steps {
-		if s.Chosen && !isWindow(s.Key) {
+		if s.Chosen && !isWindowBound(s.Key) {
 			last = i
 		}
 	}

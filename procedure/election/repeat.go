@@ -81,7 +81,7 @@ func (r *Repeat) keepsStep(step string) bool {
 
 // initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the nomination
 // period if the nomination is repeated. on is the filing day of the repeated election.
-func (p *progress) resume(r Repeat, on calendar.Date) error {
+func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	for _, step := range p.draft.stepRules(false) {
 		if day, taken := r.Taken[step.key]; taken {
 			p.draft.Chosen[step.key] = day
@@ -164,7 +164,7 @@ func (f *Form) inheritVettingFailures(void Held) {
 
 // CopyFromVoidElection copies the void election's mode, number of voters, failed vettings, eligible candidates and polling
 // arrangements into f, and its pre-selection votes unless people are nominated again. f's seats must be set.
-func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
+func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
 	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
@@ -202,7 +202,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if g.From != electing.FromCommittee {
 		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
 		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
-		if err := f.TakeOver(ctx, i, *g); err != nil {
+		if err := f.CopyFromVoidElection(ctx, i, *g); err != nil {
 			return nil, err
 		}
 	}
@@ -211,7 +211,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 
 // RepeatNotice returns the first notice of a repeated election.
 func (f Facts) RepeatNotice() procedure.Posted {
-	n, r := f.Paper(NoticeDay, ""), f.Repeat
+	n, r := f.Notice(NoticeDay, ""), f.Repeat
 	var seats []string
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))

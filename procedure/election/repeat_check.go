@@ -15,7 +15,7 @@ import (
 // newRepeatHistory returns the history of a repeated election that is filed today.
 func (f Form) newRepeatHistory(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (*history, error) {
 	h := &history{State: State{repeat: new(g.newRepeat(f))}, figures: pack.Values(), progress: newProgress(cal, pack, f.Partial, f.Enrolled)}
-	err := h.progress.resume(*h.repeat, today)
+	err := h.progress.initFromVoidElection(*h.repeat, today)
 	return h, err
 }
 
@@ -63,7 +63,7 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 		if err != nil {
 			return progress{}, nil, err
 		}
-		return k.tryDay(h, day)
+		return k.listShortenedPeriods(h, day)
 	}
 	err = k.checkRepeatDay(*g, try)
 	return k.Findings, err

@@ -59,7 +59,7 @@ func (k *checker) restoreLeavers(h *history) {
 	}
 	for _, name := range h.offList {
 		if hasName(k.form.Reinstated, name) {
-			k.restoreOffList(h, name)
+			k.restoreReserveOrWriteIn(h, name)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // CheckStage validates the form of a running election or by-election at a stage, and returns the derived and proposed fields too.
-func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
 	}

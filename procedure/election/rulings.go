@@ -88,7 +88,7 @@ func (s State) describeDecisiveBoxes() (said []string) {
 
 // listRefusedReviewAnswers returns the answers that the Review stage refuses now: a recount unless a complaint has ordered one,
 // and the filing while an ordered recount is outstanding.
-func (i Shared) guardReview(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
 	}

@@ -48,7 +48,7 @@ type condition struct {
 	holds func(Facts) bool
 }
 
-var conditions = map[string]condition{
+var noticeConditions = map[string]condition{
 	"assembly":       {label: "由居民会议推选选举委员会时"},
 	"delegates":      {"同时推选居民代表时", func(f Facts) bool { return f.Delegates > 0 }},
 	"delegates_list": {"同时推选居民代表时", func(f Facts) bool { return f.Chosen > 0 }},
@@ -164,7 +164,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 		}
 	}
 	for _, p := range f.noticeTemplates() {
-		holds := conditions[p.If].holds
+		holds := noticeConditions[p.If].holds
 		if p.After == stage && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {
 			all = append(all, Hung{p.What, p.Added})
 		}
@@ -173,7 +173,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 }
 
 // previewNotices returns the notices that an answer publishes, without the parts that name people.
-func announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
+func previewNotices(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
@@ -187,7 +187,7 @@ func announce(facts []byte, stage string, answer procedure.Answer, on procedure.
 	}
 	posted := make([]procedure.Posted, len(hung))
 	for i, h := range hung {
-		posted[i] = f.Paper(h.What, on.Tally)
+		posted[i] = f.Notice(h.What, on.Tally)
 	}
 	return posted, nil
 }
@@ -204,7 +204,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 		if stage == Registered {
 			stage = Roll.Name
 		}
-		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: conditions[p.If].label})
+		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: noticeConditions[p.If].label})
 	}
 	return all, nil
 }

@@ -30,8 +30,8 @@ func Hooks(r electing.Reads) electing.Hooks {
 // Intake returns the functions of an intake that elections and by-elections have in common.
 func (i Shared) Intake() procedure.Intake {
 	return procedure.Intake{
-		Parties: i.listParties, RefusedAnswers: i.guardReview, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
-		Announce: announce, WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
+		Parties: i.listParties, RefusedAnswers: i.listRefusedReviewAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
+		Announce: previewNotices, WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
 	}
 }
 

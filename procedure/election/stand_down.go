@@ -107,7 +107,7 @@ func (k *checker) checkSuccessor(h *history, p Person, free bool) {
 
 // isOnNextBallot reports whether a person on the form's list stands in the ballot that follows a count.
 func (f Form) isOnNextBallot(last *tally, p Person) bool {
-	return last.keepsWholeList() || slices.ContainsFunc(last.nextContests(f), func(c rules.Contest) bool { return p.isAmong(c.Candidates) })
+	return last.nextBallotHasAllCandidates() || slices.ContainsFunc(last.nextContests(f), func(c rules.Contest) bool { return p.isAmong(c.Candidates) })
 }
 
 // checkShortage blocks a list with too few candidates for an office while a reserve could be promoted. Otherwise it warns that a

@@ -107,7 +107,7 @@ func (s *State) applyFiling(filing procedure.Filing) error {
 }
 
 func (s *State) applyAnswer(a procedure.TaskAnswer) error {
-	s.changes.begin(a)
+	s.changes.beginAnswer(a)
 	if a.Amends != nil && len(a.Fields) > 0 {
 		var form Form
 		if err := json.Unmarshal(a.Fields, &form); err != nil {

@@ -18,16 +18,16 @@ type leaver struct {
 // applyLeavers updates the lists of people who have left, from the form of an answer. s.recorded must still be the previous form.
 func (s *State) applyLeavers(stage string, form Form) {
 	offList, struck := s.offList, s.struck
-	s.followOffBallot(stage, form)
-	s.followLateLeavers(stage, form)
-	s.followEarlyLeavers(stage, form)
+	s.updateOffBallotLeavers(stage, form)
+	s.updateLateLeavers(stage, form)
+	s.updateEarlyLeavers(stage, form)
 	s.withdrawn = union(s.withdrawn, form.Withdrawn...)
 	s.changes.applyForm(stage, form, except(offList, s.offList), except(struck, s.struck))
 }
 
 // updateOffBallotLeavers updates s.struck and s.offList: it adds the people who leave without being on the ballot, and removes
 // those whose withdrawal or death the answer cancels.
-func (s *State) followOffBallot(stage string, form Form) {
+func (s *State) updateOffBallotLeavers(stage string, form Form) {
 	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
 	if stage != Final.Name && !canRestoreAt(stage) {
 		return
@@ -41,7 +41,7 @@ func (s *State) followOffBallot(stage string, form Form) {
 }
 
 // updateLateLeavers updates s.reinstatable, and moves the people whom a LateLeave reinstates from s.withdrawn to s.standing.
-func (s *State) followLateLeavers(stage string, form Form) {
+func (s *State) updateLateLeavers(stage string, form Form) {
 	switch stage {
 	case EarlyLeave.Name: // the ballot is opened again without them
 		s.reinstatable = nil
@@ -58,7 +58,7 @@ func (s *State) followLateLeavers(stage string, form Form) {
 }
 
 // updateEarlyLeavers adds the candidates who leave with an answer to s.leavers, and moves those whom it restores to s.standing.
-func (s *State) followEarlyLeavers(stage string, form Form) {
+func (s *State) updateEarlyLeavers(stage string, form Form) {
 	var still []leaver
 	for _, l := range s.leavers {
 		if !canRestoreAt(stage) || indexOfPerson(form.People, l.Person) < 0 {
@@ -97,7 +97,7 @@ type candidateChanges struct {
 }
 
 // beginAnswer resets the changes that a new answer supersedes, and records whether it cancels an announced ballot.
-func (c *candidateChanges) begin(a procedure.TaskAnswer) {
+func (c *candidateChanges) beginAnswer(a procedure.TaskAnswer) {
 	c.leftBefore, c.leftWith = union(c.leftBefore, c.leftWith...), nil
 	c.reinstated, c.reinstatedStruck = nil, nil
 	if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {

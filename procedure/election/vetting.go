@@ -82,7 +82,7 @@ func (k *checker) applicableGrounds() (sources map[string]string, sentence strin
 
 // findVettingFailure returns a person's latest recorded vetting ground, and whether it is a failure. A name without a roll number
 // matches any namesake.
-func (f Form) failedBefore(name string) (Ground, bool) {
+func (f Form) findVettingFailure(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
 		_, own := identity.SplitRemark(g.Name)
@@ -116,7 +116,7 @@ func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) 
 		return true
 	})
 	for _, p := range pending {
-		earlier, again := k.form.failedBefore(p.numberedName())
+		earlier, again := k.form.findVettingFailure(p.numberedName())
 		row := Decision{Name: p.Name, Office: p.Office}
 		if again {
 			row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
@@ -195,7 +195,7 @@ func (k *checker) vetNominees(h *history) {
 // warnOfEarlierFailures warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
 func (k *checker) warnOfEarlierFailures(h *history) {
 	for _, p := range k.form.People {
-		if _, again := k.form.failedBefore(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
+		if _, again := k.form.findVettingFailure(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
 			k.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
 		}
 	}
@@ -234,7 +234,7 @@ func (k *checker) vetWriteIns(h *history) {
 func (f Form) stillUnfit() (names []string) {
 	for _, name := range f.Unfit {
 		bare, _ := identity.SplitRemark(name)
-		if _, failed := f.failedBefore(name); failed {
+		if _, failed := f.findVettingFailure(name); failed {
 			names = union(names, name)
 			if !f.isNominee(bare, "") {
 				names = union(names, bare)

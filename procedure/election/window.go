@@ -18,7 +18,7 @@ var (
 )
 
 // isWindowBound reports whether key is the step for the first or last day of the registration or nomination period.
-func isWindow(key string) bool {
+func isWindowBound(key string) bool {
 	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
 }
 

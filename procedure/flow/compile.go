@@ -20,7 +20,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	d.compileList(&p, nil, d.Order)
 	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
 	p.Tables = d.compileTables()
-	d.markJudging(&p)
+	d.markApplicantRecusal(&p)
 	markCallBacks(p.Stages)
 	return p
 }

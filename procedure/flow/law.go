@@ -50,7 +50,7 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 
 func newLegalRules(t *Definition) *legalRules {
 	w := &legalRules{template: t}
-	add := func(list *[]string, name string) { *list = addNew(*list, name) }
+	add := func(list *[]string, name string) { *list = appendMissing(*list, name) }
 	lines := t.Lines()
 	for _, f := range t.Form {
 		if f.Ahead == nil || !f.Ahead.Fixed {

@@ -15,7 +15,7 @@ import (
 //
 // Screens recuses only an applicant who filed in another post. It is set on a deciding stage, including such a first check, that
 // can agree or that comes before every stage of a post which cannot file.
-func (d *Definition) markJudging(p *procedure.Procedure) {
+func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		line := d.Line(s.Name)

@@ -24,7 +24,7 @@ func (d *Definition) Registers() (all []Written) {
 		var fields, states []string
 		for _, step := range entries {
 			if step.Register == e.Register && d.hasColumns(step) && step.Fields[0] == e.Fields[0] {
-				fields, states = addNew(fields, step.Fields...), addNew(states, step.State, step.Otherwise)
+				fields, states = appendMissing(fields, step.Fields...), appendMissing(states, step.State, step.Otherwise)
 			}
 		}
 		e.Fields, e.State = fields, ""
@@ -34,7 +34,7 @@ func (d *Definition) Registers() (all []Written) {
 }
 
 // appendMissing appends the texts that are neither empty nor in list already.
-func addNew(list []string, texts ...string) []string {
+func appendMissing(list []string, texts ...string) []string {
 	for _, text := range texts {
 		if text != "" && !slices.Contains(list, text) {
 			list = append(list, text)

@@ -10,16 +10,16 @@ import (
 
 // tally is the combined result of all votes of a meeting.
 type tally struct {
-	valid   bool
-	counts  bool     // enough came, and no more ballots were returned than issued
-	elected []string // by both readings of the majority
-	confirm []string // elected if the street counts a majority of those present
-	tied    []string // with such a majority and equal votes, and more than the seats that are left
-	asks    string   // why the meeting is not over: what it still has to vote on
-	why     string   // why the meeting failed
-	fault   *rules.Fault
-	extra   string // the field with a vote that was not due
-	field   string // the form field that pending or fault refers to
+	valid     bool
+	countable bool     // enough came, and no more ballots were returned than issued
+	elected   []string // by both readings of the majority
+	confirm   []string // elected if the street counts a majority of those present
+	tied      []string // with such a majority and equal votes, and more than the seats that are left
+	pending   string   // why the meeting is not over: what it still has to vote on
+	failure   string   // why the meeting failed
+	fault     *rules.Fault
+	extra     string // the field with a vote that was not due
+	field     string // the form field that pending or fault refers to
 }
 
 // electedMembers returns the members of the new committee, by the votes and the street's ruling.
@@ -114,15 +114,15 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 	case !ok:
 		return false
 	case r.State == rules.ElectionTooFew:
-		c.why = "到会人数不到应到会的五分之四，会议无效，须重新召开"
+		c.failure = "到会人数不到应到会的五分之四，会议无效，须重新召开"
 		return false
 	case r.State == rules.ElectionVoid:
-		c.why = "收回的选票多于发出的，选举无效，须重新投票"
+		c.failure = "收回的选票多于发出的，选举无效，须重新投票"
 		return false
 	}
-	c.counts, c.elected = true, append(c.elected, r.Elected...)
+	c.countable, c.elected = true, append(c.elected, r.Elected...)
 	if r.Revote != nil {
-		c.asks, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
+		c.pending, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
 		return false
 	}
 	if int64(len(r.Confirm)) <= r.Open {
@@ -178,12 +178,12 @@ func (c *counter) finish() {
 	fewer := c.Fewer > 0 && rules.FewerSeats(c.Fewer, c.Present).Pass
 	switch open := c.openSeats(); {
 	case open == c.Seats && (fewer || len(c.More) > 0):
-		c.why = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"
+		c.failure = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"
 	case open == 0 || fewer:
 		c.valid = true
 	case len(c.More) == 0:
-		c.asks, c.field = "还有名额没有选出：当场对其余候选人再投一次，或者经到会的半数以上同意减少名额", "more"
+		c.pending, c.field = "还有名额没有选出：当场对其余候选人再投一次，或者经到会的半数以上同意减少名额", "more"
 	default:
-		c.asks, c.field = "再次投票以后仍有名额没有选出：经到会的半数以上同意减少名额，填写同意的人数", "fewer"
+		c.pending, c.field = "再次投票以后仍有名额没有选出：经到会的半数以上同意减少名额，填写同意的人数", "fewer"
 	}
 }

@@ -162,7 +162,7 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 	stage(Recommend)
 	passes(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis)
 	stage(Approve)
-	passes("人选公示", "在社区公示", *within("display", calendar.Workday), Display)
+	passes("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display)
 	for _, s := range []procedure.Stage{Assembly, Session, Approval, Handover} {
 		stage(s)
 	}
@@ -213,11 +213,11 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		return procedure.Content{}, err
 	}
 	switch n.What {
-	case PaperMoved:
+	case NoticeMoved:
 		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
-	case PaperCandidates:
+	case NoticeCandidates:
 		return procedure.Content{Body: blocks.Join(blocks.Names(strokes.Sorted(f.People)), blocks.Text("按姓氏笔画排列。"))}, nil
-	case PaperResult:
+	case NoticeResult:
 		pack, err := s.Pinned.Load(PackID)
 		if err != nil {
 			return procedure.Content{}, err

@@ -42,16 +42,16 @@ func (k *checker) checkMeeting() {
 	case t.fault != nil:
 		k.Block(t.fault.Code, t.field, "%s", t.fault.Text)
 		return
-	case t.why != "":
-		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.why)
-		if t.counts {
+	case t.failure != "":
+		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.failure)
+		if t.countable {
 			k.checkDoubts()
 		}
 		return
 	case t.extra != "":
 		k.blockExtraVote(t.extra)
-	case t.asks != "":
-		k.Block("party.open", t.field, "%s", t.asks)
+	case t.pending != "":
+		k.Block("party.open", t.field, "%s", t.pending)
 	case len(t.tied) > 0 && len(k.form.Again) > 0:
 		k.blockTie(t)
 	case len(t.tied) > 0:

@@ -7,12 +7,12 @@ import (
 )
 
 // Notice returns the notice with the code what. WriteNotice adds the names when it is recorded.
-func (f Facts) Paper(what string) procedure.Posted {
+func (f Facts) Notice(what string) procedure.Posted {
 	p := procedure.Posted{What: what, Title: f.Title + "：选举结果", Signed: f.Host, Text: "经党员大会选举、街道党工委批准，新一届党组织已经产生。"}
-	if what == PaperCandidates {
+	if what == NoticeCandidates {
 		p.Title, p.Text = f.Title+"：候选人预备人选公示", "候选人预备人选如下。有意见的，请在公示期内向街道党工委反映。"
 	}
-	if what == PaperMoved {
+	if what == NoticeMoved {
 		p.Title, p.Text = f.Title+"：党员大会改期", "经街道党工委同意，党员大会改期举行。"
 	}
 	return p
@@ -22,15 +22,15 @@ func (f Facts) Paper(what string) procedure.Posted {
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err == nil && stage == MoveDay.Name && answer == procedure.Submit {
-		return []procedure.Posted{f.Paper(PaperMoved)}, nil
+		return []procedure.Posted{f.Notice(NoticeMoved)}, nil
 	} else if err != nil || answer != procedure.Agree {
 		return nil, err
 	}
 	switch stage {
 	case Approve.Name:
-		return []procedure.Posted{f.Paper(PaperCandidates)}, nil
+		return []procedure.Posted{f.Notice(NoticeCandidates)}, nil
 	case Approval.Name:
-		return []procedure.Posted{f.Paper(PaperResult)}, nil
+		return []procedure.Posted{f.Notice(NoticeResult)}, nil
 	}
 	return nil, nil
 }

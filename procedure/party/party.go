@@ -20,8 +20,8 @@ const PackID = "local.xw.party"
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	PaperCandidates = "candidates" // 候选人预备人选公示
-	PaperResult     = "result"
+	NoticeCandidates = "candidates" // 候选人预备人选公示
+	NoticeResult     = "result"
 )
 
 //go:embed form.json
@@ -48,11 +48,11 @@ var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate
 
 func basis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
-func within(figure string, unit calendar.Unit) *procedure.Span {
+func newSpan(figure string, unit calendar.Unit) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: unit}
 }
 
-func submit(label string) []procedure.Option {
+func submitOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
@@ -64,7 +64,7 @@ var (
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"term", "day", "seats"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward, Then: []string{"reply"}}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门", Seat: street, EscalateTo: district,
-		Basis: basis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: within("reply", calendar.Workday), RemindDays: 3,
+		Basis: basis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"departments"}},
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
 		Options: []procedure.Option{
@@ -72,16 +72,16 @@ var (
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
-		Basis: basis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: within("recommend", calendar.Day), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}}, Options: submit("提交联审")}
+		Basis: basis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}}, Options: submitOptions("提交联审")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
-		Basis: basis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: within("vetting", calendar.Workday), RemindDays: 3,
+		Basis: basis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
 		}}
 	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选", Seat: street, EscalateTo: district, RecusalRule: interested,
-		Basis: basis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: within("approve", calendar.Workday), RemindDays: 2,
+		Basis: basis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approve", calendar.Workday), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward, Then: []string{"meeting"}},
 			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
@@ -104,17 +104,17 @@ var (
 			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
-		EscalateTo: street, Basis: basis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: within("report", calendar.Workday), RemindDays: 1,
+		EscalateTo: street, Basis: basis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"secretary", "deputies"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true, Then: []string{"approval"}}}}
 	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记", Seat: street, EscalateTo: district, RecusalRule: interested,
-		Basis: basis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: within("approval", calendar.Workday), RemindDays: 3,
+		Basis: basis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approval", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "不批准，重新选举书记", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"session"}},
 		}}
 	Handover = procedure.Stage{Name: "handover", Title: "交接", Segment: "批准", Does: "新老班子交接，归档", Seat: secretary, EscalateTo: street,
-		Basis: basis("本平台设定：批准后 10 日内交接", "D"), Within: within("handover", calendar.Day), RemindDays: 3, Options: submit("已交接，清单随附")}
+		Basis: basis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOptions("已交接，清单随附")}
 )
 
 // Display is the basis for displaying the names before the meeting.
@@ -135,7 +135,7 @@ func Procedure() procedure.Procedure {
 		Pauses:     procedure.StreetOffice,
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
 		Stages:     []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, MoveDay, Assembly, Base, Runoff, Session, Approval, Handover},
-		Displays:   []procedure.Display{{What: PaperCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
+		Displays:   []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
 		Segments:   []string{"请示", "候选人", "选举", "批准"}, Schema: schema, UI: ui,
 	}
 }

@@ -61,7 +61,7 @@ func blocked(t *testing.T, f Form, stage string, events ...procedure.Event) (cod
 
 func result(t *testing.T, f Form, events ...procedure.Event) string {
 	t.Helper()
-	text, err := intake{}.WriteNotice(procedure.Posted{What: PaperResult}, encoded(t, f), events)
+	text, err := intake{}.WriteNotice(procedure.Posted{What: NoticeResult}, encoded(t, f), events)
 	require.NoError(t, err)
 	return text.Body.String()
 }
@@ -131,7 +131,7 @@ func TestARunoffIsAMeetingWithAQuorum(t *testing.T) {
 func TestTheMeetingFollowsTheDisplay(t *testing.T) {
 	t.Parallel()
 	f := met(35, 34, 33, 30, 25, 10)
-	display := event(procedure.NoticePosted, procedure.Posted{What: PaperCandidates, Until: today.AddDays(-5).String()})
+	display := event(procedure.NoticePosted, procedure.Posted{What: NoticeCandidates, Until: today.AddDays(-5).String()})
 	failed := event(procedure.TaskAnswered, procedure.Answered{Stage: Assembly.Name, Amends: &procedure.Amends{}})
 	failed.Fields = encoded(t, Form{Meeting: Meeting{Held: today.AddDays(-2)}})
 

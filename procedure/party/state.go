@@ -23,7 +23,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 func (s *State) apply(m procedure.Moment, payload any) (err error) {
 	switch p := payload.(type) {
 	case procedure.Posted:
-		if p.What == PaperCandidates && p.Until != "" {
+		if p.What == NoticeCandidates && p.Until != "" {
 			s.DisplayEnd, err = calendar.ParseDate(p.Until)
 		}
 	case procedure.Answered:

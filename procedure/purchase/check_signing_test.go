@@ -117,7 +117,7 @@ func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) 
 	left := func(stage, on string) procedure.Event {
 		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
-	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: PaperResult + "-1"})
+	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: NoticeResult + "-1"})
 	notice.Note = w.announced
 	events := []procedure.Event{procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", procedure.Answered{Stage: Start, Answer: procedure.Publish}),
 		procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: Open}), left(Start, "2026-09-24"), left(Result, "2026-10-23"), notice}

@@ -31,9 +31,9 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	first := written(t, f, PaperAccepted)
+	first := written(t, f, NoticeAccepted)
 	second := strings.NewReplacer("第 1 期", "第 2 期", "送餐", "陪诊").Replace(first)
-	events := []procedure.Event{postedOn(t, "2027-06-01", PaperAccepted, first), postedOn(t, "2027-12-01", PaperAccepted, second)}
+	events := []procedure.Event{postedOn(t, "2027-06-01", NoticeAccepted, first), postedOn(t, "2027-12-01", NoticeAccepted, second)}
 	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, folded(t, events...)), "首次公告日期：2027年6月1日", "原内容：送餐")
 	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, folded(t, events...)), "首次公告日期：2027年12月1日", "原内容：陪诊")
 }

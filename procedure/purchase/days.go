@@ -73,7 +73,7 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 			p.Steps[i].Title += "（" + f.OpenAt + "）"
 		}
 	}
-	p.Steps = append(f.ownSteps(p.Steps, done), f.renewalStep(pack)...)
+	p.Steps = append(f.trimSteps(p.Steps, done), f.renewalStep(pack)...)
 	for i, part := range f.Parts {
 		p.Steps = append(p.Steps, procedure.DayStep{Key: fmt.Sprintf("part-%d", i+1), Title: fmt.Sprintf("第 %d 期服务期满", i+1), Day: part.Day, Basis: newBasis("合同约定", "D")})
 	}

@@ -78,14 +78,14 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		n.Lot = d.lot
 	}
 	switch {
-	case p.What == PaperNeed:
+	case p.What == NoticeNeed:
 		n.Step, n.Title, n.Need = purchasing.Planned, f.Title, f.Need
-	case p.What == PaperIntent:
+	case p.What == NoticeIntent:
 		n.Step, n.Title, n.Need, n.Budget = purchasing.Planned, f.Title, f.Need, f.Budget
-	case p.What == PaperStart:
+	case p.What == NoticeStart:
 		f.addInvitationFacts(&n, purchasing.Invited)
 		d.addEvaluationTerms(&n, f)
-	case p.What == PaperChange:
+	case p.What == NoticeChange:
 		f.addInvitationFacts(&n, purchasing.Amended)
 		d.addEvaluationTerms(&n, f)
 	case awardedPlace(p.What) > 0:
@@ -94,7 +94,7 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		if len(n.Awards) > 0 {
 			n.Tenderers = f.tenderers()
 		}
-	case p.What == PaperContract:
+	case p.What == NoticeContract:
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
 			f.addInvitationFacts(&n, purchasing.Contracted)
 			n.Renewal = "原合同的采购方式是" + f.Channel.Label() + "。" + n.Renewal
@@ -104,12 +104,12 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
 		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
 			Signed: f.signingDay(published.Signed), Term: f.serviceTerm()}
-	case p.What == PaperVoid && !p.Last:
+	case p.What == NoticeVoid && !p.Last:
 		n.Step, n.Withdrawn = purchasing.Failed, d.withdrawAward()
 		d.failures++
 		d.announced, d.Notices = false, append(d.Notices, n)
 		return nil
-	case p.What == PaperVoid || purchasing.IsAborted(p.Closed) && d.announced && !d.contracted:
+	case p.What == NoticeVoid || purchasing.IsAborted(p.Closed) && d.announced && !d.contracted:
 		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdrawAward()
 	default:
 		return nil

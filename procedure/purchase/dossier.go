@@ -64,7 +64,7 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 		if err != nil {
 			return err
 		}
-		if version.What == PaperChange {
+		if version.What == NoticeChange {
 			o.Stage = Change.Name
 		}
 		if !round.Ended.IsZero() {

@@ -22,23 +22,23 @@ var (
 func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 	var facts NoticeFacts
 	switch kind, _, _ := strings.Cut(n.What, "-"); kind {
-	case PaperStart, PaperChange:
+	case NoticeStart, NoticeChange:
 		facts.Scoring = strings.Contains(n.Note, "【评审办法】")
-	case PaperResult:
+	case NoticeResult:
 		facts.Winner = &NamedWinner{Supplier: fieldOf(n.Note, "供应商名称")}
 		facts.Files = strings.Contains(n.Note, "\n《中小企业声明函》：")
-	case PaperContract:
+	case NoticeContract:
 		facts.Files = strings.Contains(n.Note, "\n附件：合同文本")
-	case PaperVoid:
+	case NoticeVoid:
 		facts.Refund = strings.Contains(n.Note, "应当退还的保证金")
-	case PaperAccepted:
+	case NoticeAccepted:
 		_, _ = fmt.Sscanf(fieldOf(n.Note, "本次验收"), "第 %d 期", &facts.Part) // a contract with one part names none
 		facts.Verdicts = publishedVerdicts(n.Note)
-	case PaperCorrected:
+	case NoticeCorrected:
 		for _, m := range formerCorrected.FindAllStringSubmatch(n.Note, -1) {
 			facts.Corrected = append(facts.Corrected, CorrectedResult{Milestone: m[2], Result: m[1]})
 		}
-	case PaperContractChange:
+	case NoticeContractChange:
 		facts.Changes = n.Note
 	}
 	return &facts

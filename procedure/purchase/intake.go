@@ -76,7 +76,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 
 // listEarlier claims the buyer, and returns its other purchases and those of the units merged into it, from cases and contracts.
 func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
-	all, units, err := i.listPurchaseCases(ctx, who)
+	all, units, err := i.claimAndListPurchases(ctx, who)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 
 // claimAndListPurchases claims the filer's unit, which orders concurrent filings. It returns the other open and completed purchases
 // of that unit and the units merged into it, and those units. Lots count instead of their parent.
-func (i intake) listPurchaseCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
+func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
 	}

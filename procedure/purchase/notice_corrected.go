@@ -18,7 +18,7 @@ func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
 	var accepted, since blocks.Body
 	for _, p := range s.Publications {
 		day := calendar.DateOf(p.At).Long()
-		if part := p.Stated.Part; p.What == PaperAccepted && (part == 0 || part == f.partOf(m)) {
+		if part := p.Stated.Part; p.What == NoticeAccepted && (part == 0 || part == f.partOf(m)) {
 			accepted, since = blocks.Join(Field("首次公告日期", day), Field("原内容", p.Stated.Verdicts)), nil
 		}
 		for _, c := range p.Stated.Corrected {

@@ -20,9 +20,9 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 	}
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, p := range n.state.Publications {
-		d := purchasing.NoticeDuty{Required: UnderProcurementLaw(n.form.Channel) && p.What != PaperNeed && !p.Repeats, Repeats: p.Repeats,
-			Early: p.What == PaperNeed || p.What == PaperIntent, Invites: p.What == PaperStart, Files: p.PublicFiles,
-			EndsContract: p.What == PaperTerminated, Cancels: p.What == PaperVoid, Void: p.Void.String()}
+		d := purchasing.NoticeDuty{Required: UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats, Repeats: p.Repeats,
+			Early: p.What == NoticeNeed || p.What == NoticeIntent, Invites: p.What == NoticeStart, Files: p.PublicFiles,
+			EndsContract: p.What == NoticeTerminated, Cancels: p.What == NoticeVoid, Void: p.Void.String()}
 		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
 		}
@@ -49,7 +49,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 // nextInvitation returns the day of the first invitation after a notice, as the designated medium has it; zero: there is none.
 func (s State) nextInvitation(after Publication, placed map[string]calendar.Date) calendar.Date {
 	for _, n := range s.Notices {
-		if n.Index > after.Index && n.What == PaperStart {
+		if n.Index > after.Index && n.What == NoticeStart {
 			return cmp.Or(placed[n.Notice], calendar.DateOf(n.At))
 		}
 	}
@@ -63,7 +63,7 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 	f, s := n.form, n.state
 	what, day := p.What, placed[p.Notice]
 	figure := func(key string) int { return int(n.state.pack.Figures[key].Value) }
-	if what == PaperIntent {
+	if what == NoticeIntent {
 		first, began := day.AddDays(figure("intent")), s.nextInvitation(p, placed)
 		text = fmt.Sprintf("从那天算起，最早%s才能发布采购公告：", first.Long())
 		switch {
@@ -75,7 +75,7 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 		return text + kept, false, nil
 	}
 	place := awardedPlace(what)
-	if place == 0 && what != PaperStart && what != PaperChange {
+	if place == 0 && what != NoticeStart && what != NoticeChange {
 		return "", false, nil
 	}
 	if p.Round < len(s.Rounds) || place > 0 && place != s.Result().Place {
@@ -97,7 +97,7 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 	if err != nil {
 		return "", false, err
 	}
-	if what == PaperChange {
+	if what == NoticeChange {
 		clarify, _ := plan.Step("clarify")
 		text, short = "从那天算起，更正离响应截止", day.After(clarify.Day)
 		if !short {

@@ -71,23 +71,23 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	require.NotContains(t, result, "864,000", "the prices of the others are not public")
 	says(t, written(t, f, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
 	for what, contents := range map[string][]string{
-		PaperNeed:   {f.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
-		PaperIntent: {"预算金额：960,000.00 元（96 万元）", "预计采购时间：2026年11月", "初步安排"},
-		PaperStart: {"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
+		NoticeNeed:   {f.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
+		NoticeIntent: {"预算金额：960,000.00 元（96 万元）", "预计采购时间：2026年11月", "初步安排"},
+		NoticeStart: {"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
 			"截止时间：2026年10月12日（周一） 09:30", "地点：街道办事处 301 室", "保证金：10,000.00 元", "【评审办法】综合评分，满分 100 分，其中价格 20 分", "名称：梧桐里街道", "项目联系人：周六"},
-		PaperContract: {"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：联合体（丙、戊）", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元", "合同签订日期：2026年11月18日"},
-		PaperAccepted: {"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元"},
+		NoticeContract: {"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：联合体（丙、戊）", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元", "合同签订日期：2026年11月18日"},
+		NoticeAccepted: {"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元"},
 	} {
 		says(t, written(t, f, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)
 	}
-	for _, what := range []string{PaperNeed, PaperIntent, PaperStart, PaperChange, PaperVoid} {
+	for _, what := range []string{NoticeNeed, NoticeIntent, NoticeStart, NoticeChange, NoticeVoid} {
 		require.NotRegexp(t, "丙|912,000|一、二、三", written(t, f, what), "%s names no bidder and no expert", what)
 	}
-	says(t, written(t, f, PaperStart), "以非现金形式交纳", "未成交的，自成交通知书发出之日起 5 个工作日内退还", "自合同签订之日起 5 个工作日内退还")
-	says(t, written(t, f, PaperVoid), "保证金，自本公告发布之日起 5 个工作日内退还")
+	says(t, written(t, f, NoticeStart), "以非现金形式交纳", "未成交的，自成交通知书发出之日起 5 个工作日内退还", "自合同签订之日起 5 个工作日内退还")
+	says(t, written(t, f, NoticeVoid), "保证金，自本公告发布之日起 5 个工作日内退还")
 	f.Deposit = 0
-	says(t, written(t, f, PaperStart), "保证金：不收取")
-	require.NotContains(t, written(t, f, PaperStart)+written(t, f, PaperVoid), "退还")
+	says(t, written(t, f, NoticeStart), "保证金：不收取")
+	require.NotContains(t, written(t, f, NoticeStart)+written(t, f, NoticeVoid), "退还")
 	f.Channel, f.Weight = rules.Negotiation, 0
 	says(t, written(t, f, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
 }
@@ -97,14 +97,14 @@ func TestSoleSourceNotice(t *testing.T) {
 	f := homeCare(t)
 	f.Channel, f.Sole, f.Finance = rules.SoleSource, Sole{"独家", "西街 1 号", "专有技术"}, Contact{"贝", "5550122", "区政府"}
 	f.SoleExperts = []SoleExpert{{"岑", "某大学", "教授", "只此一家"}}
-	says(t, written(t, f, PaperStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日", "2. 财政部门\n联系人：贝")
+	says(t, written(t, f, NoticeStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日", "2. 财政部门\n联系人：贝")
 }
 
 func TestCorrectionHasOldAndNew(t *testing.T) {
 	t.Parallel()
 	was, f := homeCare(t), homeCare(t)
 	f.Open, f.ChangeWas, f.Change = day(t, "2026-10-20"), "每日 30 份", "每日 40 份"
-	text := written(t, f, PaperChange, answeredWith(t, Start, &was), postedOn(t, "2026-09-24", PaperStart, ""), answeredWith(t, Change.Name, &f))
+	text := written(t, f, NoticeChange, answeredWith(t, Start, &was), postedOn(t, "2026-09-24", NoticeStart, ""), answeredWith(t, Change.Name, &f))
 	says(t, text, "首次公告日期：2026年9月24日", "原内容：每日 30 份\n更正内容：每日 40 份", "时间原为：2026年10月12日", "时间现为：2026年10月20日", "更正日期：2026年10月23日")
 	require.NotContains(t, text, "地点原为")
 }
@@ -145,21 +145,21 @@ func TestContactIsWholeOrAbsent(t *testing.T) {
 func TestLatePlacementIsCountedAgain(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	events := []procedure.Event{postedOn(t, "2026-08-03", PaperNeed, ""), postedOn(t, "2026-08-20", PaperIntent, ""), postedOn(t, "2026-09-24", PaperStart, ""),
+	events := []procedure.Event{postedOn(t, "2026-08-03", NoticeNeed, ""), postedOn(t, "2026-08-20", NoticeIntent, ""), postedOn(t, "2026-09-24", NoticeStart, ""),
 		postedOn(t, "2026-10-23", "result-1", "")}
 	for _, c := range []struct {
 		notice, day, says string
 		short             bool
 	}{
-		{PaperNeed, "2026-08-05", "", false}, {PaperIntent, "2026-08-20", "", false},
-		{PaperIntent, "2026-08-25", "最早2026年9月24日", false}, {PaperIntent, "2026-08-26", "期限不足", true},
-		{PaperStart, "2026-09-28", "仍然足够", false}, {PaperStart, "2026-10-08", "顺延截止时间", true},
+		{NoticeNeed, "2026-08-05", "", false}, {NoticeIntent, "2026-08-20", "", false},
+		{NoticeIntent, "2026-08-25", "最早2026年9月24日", false}, {NoticeIntent, "2026-08-26", "期限不足", true},
+		{NoticeStart, "2026-09-28", "仍然足够", false}, {NoticeStart, "2026-10-08", "顺延截止时间", true},
 		{"result-1", "2026-10-26", "供应商到2026年11月5日", true},
 	} {
 		duties, err := intake{}.NoticeDuties(calendar.Official(), encoded(t, f), events, map[string]calendar.Date{c.notice: day(t, c.day)})
 		require.NoError(t, err)
 		d := duties[c.notice]
-		require.Equal(t, []bool{c.notice != PaperNeed, c.says != "", c.short}, []bool{d.Required, d.Late != "", d.Short}, "%v: %s", c, d.Late)
+		require.Equal(t, []bool{c.notice != NoticeNeed, c.says != "", c.short}, []bool{d.Required, d.Late != "", d.Short}, "%v: %s", c, d.Late)
 		require.Contains(t, d.Late, c.says)
 	}
 }
@@ -172,13 +172,13 @@ func TestTenderNoticesUseTheWordsOfATender(t *testing.T) {
 	says(t, result, "三、中标信息", "中标金额：", "由中标供应商支付", "由第 2 名候选供应商中标")
 	require.NotContains(t, result, "成交")
 	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.noticeNamesWinner(result, o) }), 1)
-	require.Equal(t, "助餐：中标结果公告", Facts{Title: "助餐", Channel: rules.Tender}.Paper("result-1").Title)
+	require.Equal(t, "助餐：中标结果公告", Facts{Title: "助餐", Channel: rules.Tender}.Notice("result-1").Title)
 }
 
 func TestInvitationOfASecondRoundSaysSo(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	start, void := postedOn(t, "2026-09-24", PaperStart, ""), postedOn(t, "2026-10-13", PaperVoid, "")
-	require.NotContains(t, written(t, f, PaperStart, start), "重新采购")
-	says(t, written(t, f, PaperStart, start, void, void), "项目名称："+f.Title+"（第 2 次）", "上一次采购已于 2026年10月13日（周二）公告终止")
+	start, void := postedOn(t, "2026-09-24", NoticeStart, ""), postedOn(t, "2026-10-13", NoticeVoid, "")
+	require.NotContains(t, written(t, f, NoticeStart, start), "重新采购")
+	says(t, written(t, f, NoticeStart, start, void, void), "项目名称："+f.Title+"（第 2 次）", "上一次采购已于 2026年10月13日（周二）公告终止")
 }

@@ -15,41 +15,41 @@ import (
 
 // The codes of a purchase's notices (procedure.Posted.What).
 const (
-	PaperNeed       = "need"       // 需求征求意见
-	PaperIntent     = "intent"     // 采购意向
-	PaperStart      = "start"      // 采购公告
-	PaperChange     = "change"     // 更正公告
-	PaperVoid       = "void"       // 终止公告: 废标, or a remedy that was upheld
-	PaperResult     = "result"     // 结果公告, followed by the winner's place: result-1
-	PaperContract   = "contract"   // 合同公告
-	PaperAccepted   = "accepted"   // 验收结果
-	PaperTerminated = "terminated" // 合同解除公告
+	NoticeNeed       = "need"       // 需求征求意见
+	NoticeIntent     = "intent"     // 采购意向
+	NoticeStart      = "start"      // 采购公告
+	NoticeChange     = "change"     // 更正公告
+	NoticeVoid       = "void"       // 终止公告: 废标, or a remedy that was upheld
+	NoticeResult     = "result"     // 结果公告, followed by the winner's place: result-1
+	NoticeContract   = "contract"   // 合同公告
+	NoticeAccepted   = "accepted"   // 验收结果
+	NoticeTerminated = "terminated" // 合同解除公告
 
-	PaperContractChange = "contract_change" // 合同变更公告
-	PaperCorrected      = "corrected"       // 验收结果更正公告
+	NoticeContractChange = "contract_change" // 合同变更公告
+	NoticeCorrected      = "corrected"       // 验收结果更正公告
 )
 
 // Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
-func (f Facts) Paper(what string) procedure.Posted {
+func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
-	case PaperNeed:
+	case NoticeNeed:
 		title, text = "需求征求意见", "街道拟购买这项服务。对服务对象、内容和标准有意见的，请在公示期内向街道提出。"
-	case PaperIntent:
+	case NoticeIntent:
 		title, text = "采购意向", "为便于供应商及时了解政府采购信息，现将采购意向公开如下。"
-	case PaperStart:
+	case NoticeStart:
 		title, text = f.Channel.Label()+"公告", "现将采购事项公告如下。"
 		if f.Channel == rules.SoleSource {
 			title, text = "单一来源采购公示", "本项目拟采用单一来源方式采购，现公示如下。"
 		}
-	case PaperChange:
+	case NoticeChange:
 		title, text = "更正公告", "现将更正事项公告如下。"
-	case PaperVoid:
+	case NoticeVoid:
 		title, text = "终止公告", "本次采购没有成交，现予终止。重新采购的，另行公告。"
 		if f.Channel == rules.Tender {
 			text = "本次招标现予终止。重新采购的，另行公告。"
 		}
-	case PaperResult:
+	case NoticeResult:
 		title, text = "结果公告", "采购结果如下。供应商对结果有异议的，可以依法提出质疑。"
 		if f.Channel == rules.Tender {
 			title = "中标结果公告"
@@ -57,15 +57,15 @@ func (f Facts) Paper(what string) procedure.Posted {
 		if !UnderProcurementLaw(f.Channel) {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
-	case PaperContract:
+	case NoticeContract:
 		title, text = "合同公告", "合同已经签订，主要内容如下。"
-	case PaperContractChange:
+	case NoticeContractChange:
 		title, text = "合同变更公告", "合同有变更，内容如下。"
-	case PaperTerminated:
+	case NoticeTerminated:
 		title, text = "合同解除公告", "合同已经提前解除。还需要这项服务的，另行采购。"
-	case PaperCorrected:
+	case NoticeCorrected:
 		title, text = "验收结果更正公告", "验收结果更正如下。"
-	case PaperAccepted:
+	case NoticeAccepted:
 		title, text = "验收结果", "服务已经验收，结果如下。"
 	}
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
@@ -78,27 +78,27 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 		return procedure.Content{}, err
 	}
 	switch kind, _, _ := strings.Cut(posted.What, "-"); kind {
-	case PaperNeed:
+	case NoticeNeed:
 		n.writeNeed()
-	case PaperIntent:
+	case NoticeIntent:
 		n.writeIntent()
-	case PaperStart:
+	case NoticeStart:
 		n.writeInvitation()
-	case PaperChange:
+	case NoticeChange:
 		err = n.writeCorrection()
-	case PaperVoid:
+	case NoticeVoid:
 		n.writeCancellation()
-	case PaperResult:
+	case NoticeResult:
 		n.writeResult(cmp.Or(awardedPlace(posted.What), n.state.Candidate)) // a preview has no place in its code
-	case PaperContract:
+	case NoticeContract:
 		n.writeContract()
-	case PaperContractChange:
+	case NoticeContractChange:
 		n.writeContractChange("变更内容", ContractChange)
-	case PaperTerminated:
+	case NoticeTerminated:
 		n.writeContractChange("解除情况", TerminationNotice)
-	case PaperCorrected:
+	case NoticeCorrected:
 		n.writeCorrectedAcceptance()
-	case PaperAccepted:
+	case NoticeAccepted:
 		n.writeAcceptance()
 	}
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
@@ -170,8 +170,8 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 }
 
 // noticeOfStage maps a stage to the code of the notice that its answer publishes.
-var noticeOfStage = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
-	TerminationNotice.Name: PaperTerminated, Notice.Name: PaperResult, ContractChange.Name: PaperContractChange}
+var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.Name: NoticeStart, Change.Name: NoticeChange, Contract.Name: NoticeContract, Acceptance.Name: NoticeAccepted,
+	TerminationNotice.Name: NoticeTerminated, Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
 
 // Announce returns the notice that an answer will publish, if any.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
@@ -183,12 +183,12 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if what == "" || answer == procedure.Return || answer == procedure.Abandon {
 		return nil, nil
 	}
-	return []procedure.Posted{f.Paper(what)}, nil
+	return []procedure.Posted{f.Notice(what)}, nil
 }
 
 // awardedPlace returns the winner's place from the code of a result notice; 0 for any other notice.
 func awardedPlace(what string) int {
-	place, is := strings.CutPrefix(what, PaperResult+"-")
+	place, is := strings.CutPrefix(what, NoticeResult+"-")
 	n, err := strconv.Atoi(place)
 	if !is || err != nil {
 		return 0

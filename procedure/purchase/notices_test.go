@@ -25,11 +25,11 @@ func TestNoticeVoidsTheEarlierResult(t *testing.T) {
 	}
 	first := posted("result-1")
 	require.Contains(t, says("result-2", first), "2026年10月23日（周五）公告的采购结果作废。")
-	require.Contains(t, says(PaperVoid, first, signed), "2026年10月23日（周五）公告的采购结果作废，据此签订的合同已经撤销。")
-	require.NotContains(t, says(PaperVoid), "作废")
+	require.Contains(t, says(NoticeVoid, first, signed), "2026年10月23日（周五）公告的采购结果作废，据此签订的合同已经撤销。")
+	require.NotContains(t, says(NoticeVoid), "作废")
 	require.NotContains(t, says("result-2"), "作废")
 	require.NotContains(t, says("result-1", first), "作废", "the same notice again")
-	require.NotContains(t, says("result-2", first, posted(PaperVoid)), "作废", "the end of that round has said it")
+	require.NotContains(t, says("result-2", first, posted(NoticeVoid)), "作废", "the end of that round has said it")
 }
 
 func TestVoidNoticeGivesTheReason(t *testing.T) {

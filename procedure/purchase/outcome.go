@@ -17,7 +17,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
-		if awardedPlace(p.What) == 0 && p.What != PaperVoid || round.Opening == nil || voided[p.Round] {
+		if awardedPlace(p.What) == 0 && p.What != NoticeVoid || round.Opening == nil || voided[p.Round] {
 			continue
 		}
 		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
@@ -57,7 +57,7 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 		return own, nil
 	}
 	own.Price, own.PriceScore, own.OtherScore, own.Total, own.Rank = rules.Yuan(row.FinalPrice), row.PriceScore, row.OtherScore, row.Total, row.Rank
-	if p.What == PaperVoid {
+	if p.What == NoticeVoid {
 		return own, nil
 	}
 	won, found := f.winningOffer(s.rule, p.Result)

@@ -12,7 +12,7 @@ import (
 
 // Purchases claims the filer's unit, and lists its purchase cases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
-	all, _, err := i.listPurchaseCases(ctx, who)
+	all, _, err := i.claimAndListPurchases(ctx, who)
 	return all, err
 }
 

@@ -332,10 +332,10 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	}
 	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
 	switch day, place := calendar.DateOf(n.At), awardedPlace(n.What); {
-	case n.What == PaperStart:
+	case n.What == NoticeStart:
 		s.currentRound().Invitation, s.Refund = &n, Refund{}
 		s.addVersion(&p, Invitation)
-	case n.What == PaperChange:
+	case n.What == NoticeChange:
 		s.addVersion(&p, Change)
 	case place > 0:
 		s.voidResult(day, remedyUpheld)
@@ -343,12 +343,12 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 		s.Announced, s.Contracted = day, false
 		s.Refund.Replaced = !s.Refund.Day.IsZero()
 		p.PublicFiles = s.publicFiles(*facts, Notice)
-	case n.What == PaperContract:
+	case n.What == NoticeContract:
 		if len(s.Signings) > 0 {
 			s.Signings[len(s.Signings)-1].Published = true
 		}
 		p.PublicFiles = s.publicFiles(*facts, Contract)
-	case n.What == PaperVoid:
+	case n.What == NoticeVoid:
 		s.endRound(day)
 	}
 	p.Result, p.Signed = s.Result(), s.Days[Signed]
@@ -396,7 +396,7 @@ func (s *State) voidResult(day calendar.Date, cause string) {
 		mark(&s.Signings[i].Void)
 	}
 	for i, p := range s.Publications {
-		if awardedPlace(p.What) > 0 || p.What == PaperContract {
+		if awardedPlace(p.What) > 0 || p.What == NoticeContract {
 			mark(&s.Publications[i].Void)
 		}
 	}

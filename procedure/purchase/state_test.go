@@ -64,13 +64,13 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 	first, _ := recordedNotice(t, f, "result-1")
 	second, _ := recordedNotice(t, f, "result-2")
 	events := []procedure.Event{
-		postedOn(t, "2026-09-24", PaperStart, ""),
+		postedOn(t, "2026-09-24", NoticeStart, ""),
 		first,
 		eventOn(t, "2026-10-26", procedure.StageLeft, procedure.Left{Stage: Losers.Name, Answer: procedure.Submit}),
 		eventOn(t, "2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
 		second,
 		eventOn(t, "2026-11-20", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}),
-		postedOn(t, "2026-11-21", PaperContract, ""),
+		postedOn(t, "2026-11-21", NoticeContract, ""),
 	}
 	s := folded(t, events...)
 	require.Equal(t, []Voiding{{day(t, "2026-11-12"), winnerDeclined}, {}}, []Voiding{s.Results[0].Void, s.Results[1].Void})
@@ -78,7 +78,7 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 	require.Len(t, s.Signings, 1)
 	require.Equal(t, []any{"乙", true, true}, []any{s.Signings[0].Result.Winner.Name, s.Signings[0].Published, s.Contracted})
 
-	s = folded(t, append(events, postedOn(t, "2026-11-25", PaperVoid, ""))...)
+	s = folded(t, append(events, postedOn(t, "2026-11-25", NoticeVoid, ""))...)
 	ended := Voiding{day(t, "2026-11-25"), roundEnded}
 	require.Equal(t, []Voiding{ended, ended, ended}, []Voiding{s.Results[1].Void, s.Signings[0].Void, s.Publications[3].Void})
 	require.Equal(t, winnerDeclined, s.Results[0].Void.Cause)
@@ -138,13 +138,13 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	attached := answeredWith(t, Contract.Name, nil)
 	attached.Files = []string{"contract.pdf"}
 	for what, want := range map[string]NoticeFacts{
-		PaperIntent:    {},
-		PaperStart:     {Scoring: true},
-		PaperChange:    {Scoring: true},
-		PaperVoid:      {Refund: true},
-		PaperContract:  {Files: true},
-		PaperAccepted:  {Part: 1, Verdicts: "送餐：合格；助浴：合格；服务对象的意见：菜再软些。"},
-		PaperCorrected: {Corrected: f.CorrectedResults},
+		NoticeIntent:    {},
+		NoticeStart:     {Scoring: true},
+		NoticeChange:    {Scoring: true},
+		NoticeVoid:      {Refund: true},
+		NoticeContract:  {Files: true},
+		NoticeAccepted:  {Part: 1, Verdicts: "送餐：合格；助浴：合格；服务对象的意见：菜再软些。"},
+		NoticeCorrected: {Corrected: f.CorrectedResults},
 	} {
 		present, former := recordedNotice(t, f, what, attached)
 		require.Equal(t, want, folded(t, present).Publications[0].Stated, what)
@@ -161,6 +161,6 @@ func TestFoldKnowsARepeatedNotice(t *testing.T) {
 	for command, want := range map[string]bool{"CG-1.lot-1.40": true, "typed": false} {
 		answer := answeredWith(t, Start, nil)
 		answer.Command = command
-		require.Equal(t, want, folded(t, started, answer, postedOn(t, "2026-09-24", PaperStart, "")).Publications[0].Repeats)
+		require.Equal(t, want, folded(t, started, answer, postedOn(t, "2026-09-24", NoticeStart, "")).Publications[0].Repeats)
 	}
 }

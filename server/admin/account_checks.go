@@ -46,7 +46,7 @@ type AccountVerification struct {
 }
 
 // listAccountChecks lists the accounts that an officer has yet to verify with their holders.
-func (s *Service) accountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[AccountChecks], error) {
+func (s *Service) listAccountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[AccountChecks], error) {
 	accounts, err := s.listUnverifiedAccounts(ctx)
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
 }

@@ -70,7 +70,7 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 const maxExported = 50_000
 
 // exportAuditLog returns the matching audit entries as a workbook. It refuses more than maxExported.
-func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, error) {
+func (s *Service) exportAuditLog(ctx context.Context, in *AuditQuery) (*rest.Stream, error) {
 	f, err := in.filter(ctx)
 	if err != nil {
 		return nil, err

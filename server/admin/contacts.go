@@ -61,7 +61,7 @@ func parseOneMobile(text string) (string, bool) {
 	return "", false
 }
 
-func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserContact], error) {
+func (s *Service) getUserContact(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserContact], error) {
 	u, err := s.findUserInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -57,7 +57,7 @@ func TestAWorkplaceAccountCountsAsAReset(t *testing.T) {
 	for _, want := range []int{2, 0} { // waiting does not end the control; only the first sign-in starts it again
 		w.After((record.ControlDays + 1) * 24 * time.Hour)
 		require.Empty(t, controls())
-		require.NoError(t, w.UseWorkplace(record.WithAuditActor(t.Context(), record.AuditActor{At: w.Now}), "clerk"))
+		require.NoError(t, w.RecordWorkplaceSignIn(record.WithAuditActor(t.Context(), record.AuditActor{At: w.Now}), "clerk"))
 		require.Len(t, controls(), want)
 	}
 }

@@ -89,7 +89,7 @@ func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (reco
 }
 
 // listPostTypes lists the built-in roles, and the custom posts with the number of their holders.
-func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[PostTypes], error) {
+func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[PostTypes], error) {
 	custom, err := s.customPosts(ctx)
 	if err != nil {
 		return nil, err

@@ -29,7 +29,7 @@ type Handover struct {
 }
 
 // getOpenWork returns the posts and tasks that a departing user has to hand over.
-func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
+func (s *Service) getOpenWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
 	return rest.ReplyOf(s.collectOpenWork(ctx, in.ID))
 }
 

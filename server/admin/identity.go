@@ -28,7 +28,7 @@ type IdentityBinding struct {
 }
 
 // getUserIdentity returns how an account is matched at the identity provider.
-func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
+func (s *Service) getUserIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
 	u, err := s.findUserInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err

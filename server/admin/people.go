@@ -16,7 +16,7 @@ import (
 )
 
 // listUnitPeople lists the enabled accounts that have a post in a unit, each with only those posts.
-func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]Person], error) {
+func (s *Service) listUnitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]Person], error) {
 	if _, err := s.Reader.Unit(ctx, in.Code); err != nil {
 		return nil, err
 	}

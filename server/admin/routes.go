@@ -20,7 +20,7 @@ func (s *Service) routes() []rest.Route {
 			WithoutKey().Described("什么也不保存。"),
 		rest.Post("/units/{code}/reorganisation", "reorganise", access.Administers, "划转或合并单位", rest.Once(s.reorganise)).
 			Described("move：to 是新的上级；merge：to 是并入的同级单位。在办的办件照常办理，已办结的保留当时的名称。"),
-		rest.Get("/units/{code}/people", "unitPeople", access.SignedIn, "单位人员", rest.Bind(s.unitPeople)),
+		rest.Get("/units/{code}/people", "unitPeople", access.SignedIn, "单位人员", rest.Bind(s.listUnitPeople)),
 		rest.Get("/people", "people", access.SignedIn, "按姓名、岗位、单位找人", rest.Bind(s.findPeople)),
 		rest.Get("/users", "users", access.SignedIn, "人员检索", rest.Bind(s.listUsers)).
 			Described("系统管理员只看到本区的账号，市级的看到全市的；没有岗位的账号归最后任职的区，或者新建它的人所在的区。"),
@@ -30,15 +30,15 @@ func (s *Service) routes() []rest.Route {
 				"三个岗位都任命过以后，重置他们和督查、区城运中心的密码或者恢复其账号，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。"),
 		rest.Delete("/users/{id}/factor", "resetFactor", access.Administers, "清除别人的动态口令", rest.Once(s.resetFactor)).
 			Described("系统管理、运行监控、审计的，同重置密码一样要第二个人复核。"),
-		rest.Get("/users/{id}/identity", "userIdentity", access.Administers, "账号绑定的统一身份认证", rest.Bind(s.userIdentity)),
+		rest.Get("/users/{id}/identity", "userIdentity", access.Administers, "账号绑定的统一身份认证", rest.Bind(s.getUserIdentity)),
 		rest.Put("/users/{id}/identity", "bindIdentity", access.Administers, "给账号绑定统一身份认证的登录名", rest.Once(s.bindIdentity)).
 			Described("取代原来的绑定；login 为空是解除，以后按账号名对上。同重置密码一样，受保护的岗位要第二个人复核：waits 为真。"),
-		rest.Get("/users/{id}/contact", "userContact", access.Administers, "账号的联系方式", rest.Bind(s.userContact)),
+		rest.Get("/users/{id}/contact", "userContact", access.Administers, "账号的联系方式", rest.Bind(s.getUserContact)),
 		rest.Put("/users/{id}/contact", "changeContact", access.Administers, "修改账号的联系方式", rest.Once(s.changeContact)).
 			Described("没写的不变，空串是清除。workplace 可以用来登录，改它同重置密码一样：受保护的岗位和自己的要第二个人复核，waits 为真。"),
-		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),
+		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.getOpenWork)),
 		rest.Post("/users/{id}/handover", "handOver", access.Administers, "交接工作", rest.Once(s.handOver)),
-		rest.Get("/staff/table", "staffTable", access.Administers, "单位、人员和岗位的导入模板", rest.Bind(s.staffTable)),
+		rest.Get("/staff/table", "staffTable", access.Administers, "单位、人员和岗位的导入模板", rest.Bind(s.getStaffTemplate)),
 		rest.Post("/staff/check", "checkStaff", access.Administers, "单位、人员和岗位导入前核对", rest.Bind(s.checkStaff)).WithoutKey(),
 		rest.Post("/staff", "importStaff", access.Administers, "导入单位、人员和岗位", rest.Bind(s.importStaff)).WithoutKey(),
 		rest.Post("/posts", "createPost", access.Administers, "任职", rest.Once(s.createPost)).
@@ -47,7 +47,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
 			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。" +
 				"三个岗位都任命过以后，免去他们和督查要第二个人复核：202。"),
-		rest.Get("/post-types", "postTypes", access.Administers, "内置岗位和自设岗位", rest.Bind(s.postTypes)),
+		rest.Get("/post-types", "postTypes", access.Administers, "内置岗位和自设岗位", rest.Bind(s.listPostTypes)),
 		rest.Post("/post-types", "createCustomPost", access.Administers, "新设岗位", rest.Once(s.createCustomPost)).
 			Described("系统管理、运行监控、审计不能作为职责，422 custom_post.separated。"),
 		rest.Put("/post-types/{id}", "changeCustomPost", access.Administers, "修改自设岗位", rest.Once(s.changeCustomPost)).
@@ -59,14 +59,14 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.getOfficers)).
 			Described("notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。"),
-		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.accountChecks)).
+		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.listAccountChecks)).
 			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。审批不受限制；会签只拦重置过的账号。"),
 		rest.Post("/account-checks", "verifyAccounts", officers, "核实本人", rest.Once(s.verifyAccounts)).
 			Described("changes 是所选账号的全部变动的 id。有一个不能核实的，全部不保存。"),
 		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listAuditEntries)).
 			Described("本区的，和各区共用的（工作日历、通知模板），最近的在前。只增不改；每条的 hash 盖住它和以前的全部。" +
 				"密码、密钥不在其中。超过保存期限的按月整体删除。"),
-		rest.Get("/deeds.xlsx", "deedsXLSX", access.Audits, "下载管理记录", rest.Bind(s.auditXLSX)),
+		rest.Get("/deeds.xlsx", "deedsXLSX", access.Audits, "下载管理记录", rest.Bind(s.exportAuditLog)),
 		rest.Get("/deeds/verify", "verifyDeeds", access.Audits, "校验管理记录的链", rest.Bind(s.verifyAuditLog)).
 			Described("从保存的第一条核到最后一条，broken 为空就是没有改动过。"),
 		rest.Get("/me/sign-ins", "signIns", access.Owns, "我的登录记录", rest.Bind(s.ownSignIns)).
@@ -83,12 +83,12 @@ func (s *Service) routes() []rest.Route {
 		rest.Put("/calendars/{year}", "saveCalendar", access.Administers, "载入年度工作日历", rest.Once(s.saveCalendar)).
 			Described("暂定的期限随后自动重算，已经确定的不动。version 写空串则由服务器编号。"),
 
-		rest.Get("/rules", "rules", access.Administers, "本区现行的规则和历次版本", rest.Bind(s.districtRules)),
+		rest.Get("/rules", "rules", access.Administers, "本区现行的规则和历次版本", rest.Bind(s.getDistrictRules)),
 		rest.Post("/rules/check", "checkRules", access.Administers, "修改本区的规则会改变什么", rest.Bind(s.checkRules)).WithoutKey().
 			Described("什么也不保存。problems 为空才能提出。"),
 		rest.Post("/rules/proposal", "proposeRules", access.Administers, "提出修改本区的规则", rest.Once(s.proposeRules)).
 			Described("系统管理、运行监控、审计中的另一人在 /remedies 复核以后生效，只用于此后发起的办件。一个区同时只有一项等复核。"),
-		rest.Delete("/rules/proposal", "withdrawRules", access.Administers, "撤回等复核的规则修改", rest.Once(s.withdrawRules)),
+		rest.Delete("/rules/proposal", "withdrawRules", access.Administers, "撤回等复核的规则修改", rest.Once(s.withdrawRuleProposal)),
 		rest.Get("/rules/file", "exportRules", access.Administers, "导出本区的规则", rest.Bind(s.exportRules)),
 		rest.Post("/rules/import", "importRules", access.Administers, "读取规则文件", rest.Bind(s.importRules)).WithoutKey().
 			Described("text 是导出的文件，或者本程序的一个规则包。什么也不保存：得到的 choices 仍须提出、复核。"),

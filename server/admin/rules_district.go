@@ -83,7 +83,7 @@ func (s *Service) findJoinedStreetRules(ctx context.Context, match func(record.U
 }
 
 // getDistrictRules returns the rules in force in a district, with their history and the latest proposal.
-func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
+func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
 	d, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
 		return nil, err
@@ -249,7 +249,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	if err != nil {
 		return nil, err
 	}
-	return s.districtRules(ctx, &rulesInput{District: d.Code})
+	return s.getDistrictRules(ctx, &rulesInput{District: d.Code})
 }
 
 // validateChoices returns all objections to a district's choices as one refusal, or nil.
@@ -265,7 +265,7 @@ func validateChoices(d rules.District) error {
 	return p
 }
 
-func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done, error) {
+func (s *Service) withdrawRuleProposal(ctx context.Context, in *rulesInput) (*rest.Done, error) {
 	d, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
 		return nil, err

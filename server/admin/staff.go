@@ -59,7 +59,7 @@ type staffInput struct {
 }
 
 // getStaffTemplate returns the empty workbook for a staff import.
-func (s *Service) staffTable(ctx context.Context, _ *rest.None) (*rest.Stream, error) {
+func (s *Service) getStaffTemplate(ctx context.Context, _ *rest.None) (*rest.Stream, error) {
 	custom, err := s.customPosts(ctx)
 	if err != nil {
 		return nil, err

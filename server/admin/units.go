@@ -45,7 +45,7 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
 		return nil, procedure.Invalidf("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
-	defer s.Access.Forget()
+	defer s.Access.InvalidateCache()
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
@@ -100,7 +100,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	if err := checkEnabledParents(u, units); err != nil {
 		return nil, err
 	}
-	defer s.Access.Forget()
+	defer s.Access.InvalidateCache()
 	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{Name: in.Body.Name, Disabled: in.Body.Disabled})
 }
 

@@ -69,6 +69,6 @@ func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
 	require.NoError(t, err)
 	require.Contains(t, strings.Join(done.Changes, ""), "仍在街道下面：区城管局")
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 	require.Contains(t, setup("admin"), "还在街道下面：区城管局")
 }

@@ -56,7 +56,7 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 	if to.Disabled {
 		return nil, procedure.Invalidf("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Name)
 	}
-	defer s.Access.Forget()
+	defer s.Access.InvalidateCache()
 	d := record.Delegation{
 		ID: rand.Text(), From: who.User.ID, FromName: who.User.Name, To: to.ID, ToName: to.Name,
 		Kinds: in.Body.Kinds, Begin: begin.String(), End: end.String(),
@@ -73,6 +73,6 @@ func (s *Service) revokeDelegation(ctx context.Context, in *rest.IDPath) (*rest.
 	if !slices.ContainsFunc(given, func(d record.Delegation) bool { return d.ID == in.ID }) {
 		return nil, procedure.ErrNotFound
 	}
-	defer s.Access.Forget()
+	defer s.Access.InvalidateCache()
 	return &rest.Done{}, s.People.RevokeDelegation(ctx, in.ID, s.Clock.Now())
 }

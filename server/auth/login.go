@@ -152,7 +152,7 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 		}
 		return nil, err
 	}
-	s.Access.Forget()
+	s.Access.InvalidateCache()
 	who, err := s.Access.Principal(ctx, user.ID, access.AnyPost)
 	if err != nil {
 		return nil, err
@@ -301,7 +301,7 @@ func (s *Service) setPassword(ctx context.Context, who *access.Principal, passwo
 	if err := s.People.SetPassword(ctx, who.User.ID, hash); err != nil {
 		return nil, err
 	}
-	s.Access.Forget()
+	s.Access.InvalidateCache()
 	m := sessionManager(ctx)
 	if err := m.RenewToken(ctx); err != nil {
 		return nil, err

@@ -101,7 +101,7 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
 
 // listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.
-func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
+func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
 	if !s.hasPublicPassword() {
 		return nil, procedure.ErrNotFound
 	}

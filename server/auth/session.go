@@ -50,7 +50,7 @@ type (
 // Unattended is the header that marks background requests, which do not keep a session alive.
 const Unattended = "X-Gongzhi-Unattended"
 
-func (s *Service) newManager(name string, secure bool) *scs.SessionManager {
+func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
 	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
 	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: s.Site.Base + "/"}
@@ -79,7 +79,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 			saved.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), baseKey{}, r.Context())))
 		})
 	}
-	secure, plain := branch(s.newManager(s.Site.CookieName(secureName), true)), branch(s.newManager(plainName, false))
+	secure, plain := branch(s.newSessionManager(s.Site.CookieName(secureName), true)), branch(s.newSessionManager(plainName, false))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.Proxies.OverTLS(r) {
 			secure.ServeHTTP(w, r)

@@ -67,7 +67,7 @@ const (
 	recoverySize      = 10 // letters of five bits
 )
 
-func newRecoveries() []string {
+func newRecoveryCodes() []string {
 	codes := make([]string, recoveryCodeCount)
 	for i := range codes {
 		codes[i] = rand.Text()[:recoverySize]

@@ -64,7 +64,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	return s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-func (s *Service) myFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorView], error) {
+func (s *Service) getOwnFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorView], error) {
 	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 		return nil, err
 	}
 	step, ok := findCodeStep(f.Prepared, normaliseCode(in.Body.Code), s.Clock.Engine())
-	codes := newRecoveries()
+	codes := newRecoveryCodes()
 	if ok {
 		ok, err = s.Logins.StartFactor(ctx, user, f.Prepared, step, codes)
 	}
@@ -108,7 +108,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 }
 
 // renewRecoveryCodes replaces the caller's recovery codes, after re-authentication.
-func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Reply[Recoveries], error) {
+func (s *Service) renewRecoveryCodes(ctx context.Context, _ *rest.None) (*rest.Reply[Recoveries], error) {
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Repl
 	if !f.On() {
 		return nil, procedure.Errorf(procedure.NotFound, "factor.none", "您没有设置动态口令。")
 	}
-	codes := newRecoveries()
+	codes := newRecoveryCodes()
 	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveryCodes(ctx, access.From(ctx).User.ID, codes)
 }
 

@@ -105,7 +105,7 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if sessionManager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil
 	}
-	s.Access.Forget()
+	s.Access.InvalidateCache()
 	a, err := s.Access.Account(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return err

@@ -26,8 +26,8 @@ type WorkplaceApp interface {
 type WorkplaceAccounts interface {
 	// WorkplaceUser returns the login that has a workplace account, or "".
 	WorkplaceUser(ctx context.Context, account string) (string, error)
-	// UseWorkplace records that an account has signed in through the app.
-	UseWorkplace(ctx context.Context, login string) error
+	// RecordWorkplaceSignIn records that an account has signed in through the app.
+	RecordWorkplaceSignIn(ctx context.Context, login string) error
 }
 
 // WorkplaceWay says how a page inside the app gets its authorisation code.
@@ -94,7 +94,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 		failed := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：" + s.Workplace.Vendor().Title(), Area: record.Everywhere}
 		return cmp.Or(s.Audit.WriteAudit(ctx, failed), err)
 	}
-	if err := s.WorkplaceAccounts.UseWorkplace(s.withUserAsAuditActor(ctx, user), user.ID); err != nil {
+	if err := s.WorkplaceAccounts.RecordWorkplaceSignIn(s.withUserAsAuditActor(ctx, user), user.ID); err != nil {
 		return err
 	}
 	return s.startPendingSession(ctx, user.ID, map[string]string{keyWorkplace: string(s.Workplace.Vendor())})

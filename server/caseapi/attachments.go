@@ -61,7 +61,7 @@ func (s *Service) findReadableAttachment(ctx context.Context, id string) (record
 	return a, nil
 }
 
-func (s *Service) aboutAttachment(ctx context.Context, in *rest.IDPath) (*rest.Reply[record.Attachment], error) {
+func (s *Service) getAttachmentInfo(ctx context.Context, in *rest.IDPath) (*rest.Reply[record.Attachment], error) {
 	return rest.ReplyOf(s.findReadableAttachment(ctx, in.ID))
 }
 

@@ -82,7 +82,7 @@ func (s *Service) getCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[*
 	return rest.ReplyOf(s.Cases.Detail(ctx, in.Number))
 }
 
-func (s *Service) caseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]cases.EventView], error) {
+func (s *Service) listCaseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]cases.EventView], error) {
 	return rest.ReplyOf(s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit))
 }
 
@@ -92,7 +92,7 @@ func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Repl
 }
 
 // listArchiveParts lists the parts of a case's archive, such as its attachments and notices.
-func (s *Service) caseArchive(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
+func (s *Service) listArchiveParts(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
 	return rest.ReplyOf(s.Cases.Archive(ctx, in.Number))
 }
 
@@ -131,7 +131,7 @@ func (s *Service) actOnCase(ctx context.Context, in *rest.CaseBody[cases.CaseAct
 }
 
 // markCopyRead records that the caller has opened a copy (抄送).
-func (s *Service) readCopy(ctx context.Context, in *rest.IDPath) (*cases.ActionResult, error) {
+func (s *Service) markCopyRead(ctx context.Context, in *rest.IDPath) (*cases.ActionResult, error) {
 	return s.Cases.ReadCopy(ctx, rest.CallOf(ctx), in.ID)
 }
 

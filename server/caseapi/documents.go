@@ -24,14 +24,14 @@ func (s *Service) documentRoutes() []rest.Route {
 		"用的是文书所记的事办成时的模板。"
 	const templates = "/districts/{district}/document-templates"
 	return []rest.Route{
-		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书", rest.Bind(s.caseDocuments)),
+		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书", rest.Bind(s.listCaseDocuments)),
 		rest.Get("/documents", "documents", access.Sees, "几件办件的文书", rest.Bind(s.listDocuments)),
-		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书", rest.Bind(s.documentPage)).Described(choice),
-		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件", rest.Bind(s.documentFile)).Described(choice),
+		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书", rest.Bind(s.previewDocuments)).Described(choice),
+		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件", rest.Bind(s.downloadDocuments)).Described(choice),
 
 		rest.Get("/document-templates", "documentTemplates", access.Administers, "本区的文书模板和可用的占位符", rest.Bind(s.listTemplates)),
-		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板", rest.Bind(s.templateFile)),
-		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板", rest.Bind(s.templatePage)),
+		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板", rest.Bind(s.downloadTemplate)),
+		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板", rest.Bind(s.previewTemplate)),
 		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对", rest.Bind(s.checkTemplate)).WithoutKey().
 			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览。"),
 		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板", rest.Once(s.uploadTemplate)).
@@ -83,7 +83,7 @@ type documentInput struct {
 	Filter  []string `query:"filter,explode" maxItems:"10" doc:"key=value, which narrows a paper in bulk; those of polls take building, text and silent=true"`
 }
 
-func (s *Service) caseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {
+func (s *Service) listCaseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {
 	return s.listDocuments(ctx, &CasesQuery{Cases: []string{in.Number}})
 }
 
@@ -109,12 +109,12 @@ func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*docume
 }
 
 // previewDocuments returns the chosen documents as an HTML page for printing.
-func (s *Service) documentPage(ctx context.Context, in *documentInput) (*rest.Stream, error) {
+func (s *Service) previewDocuments(ctx context.Context, in *documentInput) (*rest.Stream, error) {
 	return streamHTML(s.fillDocuments(ctx, in))
 }
 
 // downloadDocuments returns the chosen documents as a Word file.
-func (s *Service) documentFile(ctx context.Context, in *documentInput) (*rest.Stream, error) {
+func (s *Service) downloadDocuments(ctx context.Context, in *documentInput) (*rest.Stream, error) {
 	return streamWord(s.fillDocuments(ctx, in))
 }
 

@@ -36,7 +36,7 @@ type ArchiveKey struct {
 
 // getArchiveKey returns the public key that verifies a case's archives. It does so for any number, so that it does not reveal
 // whether a case exists.
-func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
+func (s *Service) getArchiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
 	secret, err := s.ArchiveKeys(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -31,7 +31,7 @@ type FormAssumptions struct {
 }
 
 // forecastCase simulates the rest of an open case that the session sees.
-func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumptions]) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) forecastCase(ctx context.Context, in *rest.CaseBody[Assumptions]) (*rest.Reply[procedure.Forecast], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumption
 }
 
 // forecastForm validates an application and simulates the case that it would start. Nothing is stored.
-func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) forecastForm(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
 	intake, who, err := s.Cases.IntakeForCheck(ctx, procedure.Kind(in.Kind))
 	if err != nil {
 		return nil, err

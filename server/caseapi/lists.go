@@ -16,7 +16,7 @@ import (
 )
 
 // listVersionsOfList returns the versions of a district's list of community work, without their items.
-func (s *Service) listLists(ctx context.Context, in *listsInput) (*rest.Reply[[]record.ListVersion], error) {
+func (s *Service) listVersionsOfList(ctx context.Context, in *listsInput) (*rest.Reply[[]record.ListVersion], error) {
 	versions, err := s.Reader.Lists(ctx, in.District)
 	for i := range versions {
 		versions[i].Items = nil

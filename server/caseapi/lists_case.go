@@ -9,7 +9,7 @@ import (
 )
 
 // previewCaseList returns what the list of community work and its notice will say once an open case is published.
-func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
+func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err

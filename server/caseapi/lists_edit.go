@@ -25,7 +25,7 @@ type listEditInput struct {
 }
 
 // getStarterList returns the built-in items from which a district can start its list of community work.
-func (s *Service) starterList(context.Context, *struct{}) (*rest.Reply[[]lists.ListEntry], error) {
+func (s *Service) getStarterList(context.Context, *struct{}) (*rest.Reply[[]lists.ListEntry], error) {
 	return rest.Answer(lists.Starter()), nil
 }
 
@@ -43,7 +43,7 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 		return nil, err
 	}
 	if in.Body.Base != current.Version { // before the items: their numbers are those of the base
-		return nil, errListMoved(current)
+		return nil, errListChanged(current)
 	}
 	own, err := lists.Edit(in.Body.Items, current.Items)
 	if err != nil {

@@ -128,7 +128,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case len(r.Bad) > 0:
 		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
-		return nil, errListMoved(current)
+		return nil, errListChanged(current)
 	}
 	return s.publishList(ctx, current, why, r.Items)
 }
@@ -145,6 +145,6 @@ func (s *Service) publishList(ctx context.Context, current record.ListVersion, w
 	return rest.Answer(v), err
 }
 
-func errListMoved(current record.ListVersion) error {
+func errListChanged(current record.ListVersion) error {
 	return procedure.Conflictf("list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
 }

@@ -60,11 +60,11 @@ func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.Fi
 }
 
 // downloadNotice returns a notice as a Word file.
-func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+func (s *Service) downloadNotice(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	return streamWord(s.fillNotice(ctx, in))
 }
 
 // previewNotice returns a notice as an HTML page for printing.
-func (s *Service) noticePage(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+func (s *Service) previewNotice(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	return streamHTML(s.fillNotice(ctx, in))
 }

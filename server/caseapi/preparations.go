@@ -28,7 +28,7 @@ func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.Prepare
 }
 
 // getCaseForPreparer returns the case of a task as the assistant who drafts its answer sees it.
-func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*cases.CaseDetail], error) {
+func (s *Service) getCaseForPreparer(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*cases.CaseDetail], error) {
 	return rest.ReplyOf(s.Cases.PreparingDetail(ctx, in.ID))
 }
 

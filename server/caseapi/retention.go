@@ -48,7 +48,7 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 }
 
 // setLegalHold places or releases the hold that prevents the erasure of a case's personal data.
-func (s *Service) holdRoll(ctx context.Context, in *rest.CaseBody[HoldInput]) (*rest.Reply[RetentionView], error) {
+func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}

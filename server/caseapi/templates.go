@@ -175,13 +175,13 @@ func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionIn
 	return t.kind, content, err
 }
 
-func (s *Service) templateFile(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
+func (s *Service) downloadTemplate(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
 	kind, content, err := s.loadTemplateVersion(ctx, in)
 	return rest.File(kind.Title+"模板.docx", rest.DOCX, content), err
 }
 
 // previewTemplate returns a version of a template as an HTML page, filled with sample data.
-func (s *Service) templatePage(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
+func (s *Service) previewTemplate(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
 	kind, content, err := s.loadTemplateVersion(ctx, in)
 	if err != nil {
 		return nil, err

@@ -24,7 +24,7 @@ const (
 	maxName        = 20
 )
 
-func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ConnectionList], error) {
+func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Reply[ConnectionList], error) {
 	all, err := s.Store.Connections(ctx, access.From(ctx).District)
 	if err != nil {
 		return nil, err
@@ -118,7 +118,7 @@ func (s *Service) find(ctx context.Context, id string) (record.Connection, error
 	return all[i], nil
 }
 
-func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*rest.Reply[SavedConnection], error) {
+func (s *Service) createConnection(ctx context.Context, in *rest.Body[NewConnection]) (*rest.Reply[SavedConnection], error) {
 	c := record.Connection{ID: rand.Text(), District: access.From(ctx).District, Name: strings.Join(strings.Fields(in.Body.Name), " ")}
 	all, err := s.Store.Connections(ctx, c.District)
 	switch {
@@ -137,7 +137,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*re
 }
 
 // changeConnection replaces the settings of a connection. It refuses if they have changed since the client read them.
-func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
+func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -162,7 +162,7 @@ func (s *Service) applyChange(ctx context.Context, old record.Connection, change
 }
 
 // deleteConnection deletes a connection. It refuses one that a definition in force or a running case uses.
-func (s *Service) remove(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+func (s *Service) deleteConnection(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
 		return nil, err

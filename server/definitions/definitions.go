@@ -313,7 +313,7 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 }
 
 // saveDraft saves a draft even if it has flaws, and cancels a pending request for review.
-func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
+func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -335,7 +335,7 @@ func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[Definit
 }
 
 // discardDraft deletes the draft of a definition and cancels a pending request for review.
-func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Done, error) {
+func (s *Service) discardDraft(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Done, error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -345,7 +345,7 @@ func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revis
 }
 
 // exportDefinition returns a published version, or else the current text, as a YAML file.
-func (s *Service) definitionFile(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
+func (s *Service) exportDefinition(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err

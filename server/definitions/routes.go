@@ -13,13 +13,13 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/definitions", "definitions", access.Designs, "本区设计的事项和模板", rest.Bind(s.listDefinitions)),
 		rest.Post("/definitions", "createDefinition", access.Administers, "从模板或文件新建事项", rest.Once(s.createDefinition)),
 		rest.Get("/definitions/{kind}", "definition", access.Designs, "一个事项的定义和版本", rest.Bind(s.getDefinition)),
-		rest.Put("/definitions/{kind}", "draftDefinition", access.Administers, "保存事项的草稿", rest.Once(s.draftDefinition)),
-		rest.Get("/definitions/{kind}/file", "definitionFile", access.Designs, "导出事项", rest.Bind(s.definitionFile)),
+		rest.Put("/definitions/{kind}", "draftDefinition", access.Administers, "保存事项的草稿", rest.Once(s.saveDraft)),
+		rest.Get("/definitions/{kind}/file", "definitionFile", access.Designs, "导出事项", rest.Bind(s.exportDefinition)),
 		rest.Post("/definitions/{kind}/proof", "proveDefinition", access.Designs, "检查并预演事项", rest.Bind(s.proveDefinition)).WithoutKey().
 			Described("什么也不保存。先查定义本身，再查本区的岗位、模板里法律定死的数字、名称和前缀；diary 是用真正的流程和工作日历走出来的。"),
 		rest.Post("/definitions/{kind}/rehearsal", "rehearseDefinition", review, "预演草稿的每条路", rest.Bind(s.rehearseDefinition)).WithoutKey().
 			Described("什么也不保存。在后台开始预演，最多等 1 秒，回答进度；再问到 finished 为止。有问题的，422 definition.flawed。发布和复核沿用这次的结果。"),
-		rest.Post("/definitions/{kind}/discard", "discardDefinition", access.Administers, "放弃事项的草稿", rest.Once(s.discardDefinition)),
+		rest.Post("/definitions/{kind}/discard", "discardDefinition", access.Administers, "放弃事项的草稿", rest.Once(s.discardDraft)),
 		rest.Post("/definitions/{kind}/versions", "publishDefinition", access.Administers, "发布事项", rest.Once(s.publishDefinition)).
 			Described("有问题的不发布，422 definition.flawed。本区任命过系统管理、运行监控、审计以后，要第二个人复核：version 不变，proposer 有值。" +
 				"在办的办件仍按原来的版本办理。预演 30 秒还没有完的，409 definition.rehearsing：预演继续，稍后再提交；复核也是这样。"),

@@ -56,7 +56,7 @@ func (s *Service) Module() module.Module {
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
 		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.createFeedback)).Creating().
 			Described("没有人能答复 409 feedback.nobody；24 小时内超过 5 条 409 feedback.daily；同一方已有 10 条没有答复 409 feedback.waiting。"),
-		rest.Delete("/me/feedback/{id}", "withdrawFeedback", access.Owns, "撤回投诉建议", rest.Once(s.withdraw)).
+		rest.Delete("/me/feedback/{id}", "withdrawFeedback", access.Owns, "撤回投诉建议", rest.Once(s.withdrawFeedback)).
 			Described("只对还没有答复的。内容随即删除。"),
 		rest.Get("/feedback", "receivedFeedback", answers, "收到的投诉建议", rest.Bind(s.listReceived)).
 			Described("不含本人写的和要求本人回避的。待答复的，等得最久的在前。"),

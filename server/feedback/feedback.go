@@ -206,7 +206,7 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell)
 }
 
-func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+func (s *Service) withdrawFeedback(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	f, err := s.find(ctx, record.FeedbackFilter{User: access.From(ctx).User.ID}, in.ID)
 	if err != nil {
 		return nil, err

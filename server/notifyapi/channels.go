@@ -50,13 +50,13 @@ func routeViews(p notify.Plan) []RouteView {
 }
 
 // getChannelPlan returns the channels that the caller's area uses for each kind of message.
-func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
+func (s *Service) getChannelPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
 	plan, err := s.ownPlan(ctx)
 	return rest.Answer(ChannelPlan{s.channelViews(), routeViews(plan)}), err
 }
 
 // saveChannelPlan sets the channels of some kinds of message in the caller's area.
-func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
+func (s *Service) saveChannelPlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
 		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Kinds(), r.Kind) {
@@ -67,5 +67,5 @@ func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput])
 	if err := s.Notifying.Messages.SaveNotifyPlan(ctx, access.From(ctx).Area, routes); err != nil {
 		return nil, err
 	}
-	return s.getPlan(ctx, nil)
+	return s.getChannelPlan(ctx, nil)
 }

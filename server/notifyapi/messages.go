@@ -30,11 +30,11 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 	return rest.Answer(out), nil
 }
 
-func (s *Service) readMessage(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	return &rest.Done{}, s.Notifying.Messages.MarkMessageRead(ctx, access.From(ctx).User.ID, in.ID, s.Clock.Now())
 }
 
-func (s *Service) readMessages(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
+func (s *Service) markMessagesRead(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
 	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
 }
 

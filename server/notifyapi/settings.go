@@ -57,7 +57,7 @@ func (s *Service) ownContact(ctx context.Context) (record.Contact, error) {
 	return all[user], err
 }
 
-func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[ChoiceView], error) {
+func (s *Service) getPreferences(ctx context.Context, _ *rest.None) (*rest.Reply[ChoiceView], error) {
 	c, err := s.Notifying.Messages.NotifyChoice(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[Choi
 
 // savePreferences validates and replaces the caller's notification preferences as a whole, so it is idempotent by itself. Its
 // response holds a robot's address and is therefore not stored for replay.
-func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
+func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
 	user := access.From(ctx).User.ID
 	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)
 	if err != nil {
@@ -196,7 +196,7 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 	}
 	var out TemplatePreview
 	for _, f := range notify.Samples(in.Kind) {
-		l, err := words.Write(f)
+		l, err := words.Render(f)
 		if err != nil {
 			return nil, templateProblem(err)
 		}
@@ -206,7 +206,7 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 	return rest.Answer(out), nil
 }
 
-func (s *Service) notifyHealth(ctx context.Context, _ *rest.None) (*rest.Reply[NotifyHealth], error) {
+func (s *Service) getNotifyHealth(ctx context.Context, _ *rest.None) (*rest.Reply[NotifyHealth], error) {
 	b, err := s.backlog(ctx)
 	return rest.Answer(NotifyHealth{Channels: s.channelViews(), Backlog: b}), err
 }

@@ -89,7 +89,7 @@ func batchableRepairs(kind ops.Kind) []ops.Remedy {
 	return slices.DeleteFunc(slices.Clone(kind.Remedies()), func(c ops.Remedy) bool { return !slices.Contains(all, c) })
 }
 
-func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
+func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
 	offers := []RemedyAction{}
 	for _, remedy := range batchableRepairs(in.Kind) {
 		offers = append(offers, RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval(), Allowed: true, Needs: repairInputs[remedy]})
@@ -130,7 +130,7 @@ func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[Ba
 	return rest.Answer(batchView(access.From(ctx), b)), nil
 }
 
-func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
+func (s *Service) listBatchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
 	if _, err := s.Batches.Batch(ctx, monitoredArea(ctx), in.ID); err != nil {
 		return nil, err
 	}

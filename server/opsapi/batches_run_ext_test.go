@@ -145,7 +145,7 @@ func TestBatch_RunnerGone(t *testing.T) {
 		c := w.As("operator")
 		b := w.Decide(c, w.Make(c, urgeAll), "run")
 		lose(w)
-		w.App.Access.Forget()
+		w.App.Access.InvalidateCache()
 		carry(w, b)
 		require.Empty(t, w.Sent, name)
 		now := servertest.Read[opsapi.BatchView](t, w.As("auditor").Do(http.MethodGet, "/batches/"+b.ID, nil))

@@ -19,7 +19,7 @@ type Vitals interface {
 	// Queues returns the product's task queues.
 	Queues() []Queue
 	// QueueStats returns the statistics of a queue by task type: workflow and activity.
-	Lanes(ctx context.Context, queue string) ([]Lane, error)
+	QueueStats(ctx context.Context, queue string) ([]Lane, error)
 	Database(ctx context.Context) (DatabaseFigures, error)
 	Engine(ctx context.Context) (EngineFigures, error)
 }
@@ -141,7 +141,7 @@ type healthCache struct {
 	last HealthView
 }
 
-func (s *Service) opsHealth(ctx context.Context, _ *rest.None) (*rest.Reply[HealthView], error) {
+func (s *Service) getHealth(ctx context.Context, _ *rest.None) (*rest.Reply[HealthView], error) {
 	v := s.cachedHealth(ctx)
 	v.Verdict, v.Version = s.overallHealth(ctx, v), s.Version
 	v.Proxy = s.UnnamedProxy.Address()
@@ -168,7 +168,7 @@ func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 	for i, q := range queues {
 		parts.Go(func() {
 			v.Queues[i] = QueueView{Name: q.Name, Title: q.Title, Stops: q.Stops, Lanes: []LaneView{}}
-			ask := func(ctx context.Context) ([]Lane, error) { return vitals.Lanes(ctx, q.Name) }
+			ask := func(ctx context.Context) ([]Lane, error) { return vitals.QueueStats(ctx, q.Name) }
 			lanes, failure := queryComponent(ctx, s, "「"+q.Title+"」队列", ask)
 			if lanes == nil {
 				v.Queues[i].Error = failure

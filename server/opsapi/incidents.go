@@ -85,7 +85,7 @@ func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Rep
 	return rest.Answer(p), err
 }
 
-func (s *Service) incidentCounts(ctx context.Context, _ *rest.None) (*rest.Reply[ops.Counts], error) {
+func (s *Service) getIncidentCounts(ctx context.Context, _ *rest.None) (*rest.Reply[ops.Counts], error) {
 	return rest.ReplyOf(s.countIncidents(ctx))
 }
 
@@ -93,7 +93,7 @@ func (s *Service) countIncidents(ctx context.Context) (ops.Counts, error) {
 	return s.Incidents.IncidentCounts(ctx, monitoredArea(ctx), calendar.DateOf(s.Clock.Now()))
 }
 
-func (s *Service) incidentRuns(ctx context.Context, _ *rest.None) (*rest.Reply[RunsView], error) {
+func (s *Service) getDetectorRuns(ctx context.Context, _ *rest.None) (*rest.Reply[RunsView], error) {
 	return rest.ReplyOf(s.detectorRuns(ctx))
 }
 

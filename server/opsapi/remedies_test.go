@@ -372,7 +372,7 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	last := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
 	r = servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, "/incidents/"+last+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
 	w.Leaves("operator")
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`), http.StatusConflict, "remedy.proposer")
 	require.Len(t, w.Inspector.Done, 1)
 }

@@ -19,11 +19,11 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/incidents", "incidents", watch, "运行监控", rest.Bind(s.listIncidents)).
 			Described("一个原因一行。危害大的种类在前，同种类早的在前；state 空是没有解决的，resolved 按解决时间倒排，all 全部。" +
 				"cases 只列本人看得到的办件，count 是全部。"),
-		rest.Get("/incidents/counts", "incidentCounts", watch, "运行监控计数", rest.Bind(s.incidentCounts)).
+		rest.Get("/incidents/counts", "incidentCounts", watch, "运行监控计数", rest.Bind(s.getIncidentCounts)).
 			Described("各种类、各状态、各单位的件数（空代码是机器），近 14 日每天新增和解决的件数。"),
-		rest.Get("/incidents/runs", "incidentRuns", watch, "检测的最近一次运行", rest.Bind(s.incidentRuns)).
+		rest.Get("/incidents/runs", "incidentRuns", watch, "检测的最近一次运行", rest.Bind(s.getDetectorRuns)).
 			Described("每个检测的上一次运行。lag 是清单可能落后的秒数，-1 是有一个从没成功过；超过 120 时清单是旧的，多半是数据库或引擎不通。"),
-		rest.Get("/ops/health", "opsHealth", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "程序、队列、数据库和引擎的情况", rest.Bind(s.opsHealth)).
+		rest.Get("/ops/health", "opsHealth", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "程序、队列、数据库和引擎的情况", rest.Bind(s.getHealth)).
 			Described("各部分各问各的，2 秒内没有答案的在自己的 error 里说明；答案保留 3 秒。lag、outbox_lag 是机器时间的秒数。" +
 				"state：taken 有程序在取，slow 没有及时取走，deserted 没有程序在取。"),
 		rest.Post("/incidents/sweep", "sweepIncidents", policy.Policy{Who: policy.InRole, Roles: access.Operators}, "立即检测", rest.Bind(s.sweepNow)).
@@ -46,9 +46,9 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/batches", "batches", watch, "批量处置", rest.Bind(s.listBatches)),
 		rest.Post("/batches", "createBatch", operate, "选定一批办件并预演", rest.Once(s.createBatch)).
 			Described("cases 与 incidents 取一。选定以后不增不减，至多 1000 件；预演不做任何事。"),
-		rest.Get("/batches/remedies", "batchRemedies", watch, "可以成批的处置", rest.Bind(s.batchRemedies)),
+		rest.Get("/batches/remedies", "batchRemedies", watch, "可以成批的处置", rest.Bind(s.listBatchRepairs)),
 		rest.Get("/batches/{id}", "batch", watch, "一批处置", rest.Bind(s.getBatch)),
-		rest.Get("/batches/{id}/items", "batchItems", watch, "一批处置的逐件结果", rest.Bind(s.batchItems)).
+		rest.Get("/batches/{id}/items", "batchItems", watch, "一批处置的逐件结果", rest.Bind(s.listBatchItems)).
 			Described("plan 是预演，text 是结果。skipped 是选定时或轮到时不能办，failed 是系统出错。"),
 		rest.Post("/batches/{id}/confirm", "confirmBatch", confirm, "复核一批处置", rest.Once(s.confirmBatch)).
 			Described("second 的要先由另一位同事复核整批；复核人不能执行。"),

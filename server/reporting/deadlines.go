@@ -89,7 +89,7 @@ func (s *Service) dueFilter(in BoardFilter) (record.DueFilter, calendar.Date) {
 }
 
 // getDeadlineBoard counts the open tasks that the session sees, by unit and due day.
-func (s *Service) dueBoard(ctx context.Context, in *BoardFilter) (*rest.Reply[DueBoardView], error) {
+func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.Reply[DueBoardView], error) {
 	f, today := s.dueFilter(*in)
 	cells, err := s.Reader.DueBoard(ctx, access.From(ctx).Scope, f)
 	if err != nil {
@@ -164,7 +164,7 @@ func codesInTreeOrder[V any](units map[string]record.Unit, rows map[string]V) []
 }
 
 // listDueTasks lists the tasks of one column or cell of the deadline board.
-func (s *Service) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Reply[record.Page[DueTask]], error) {
+func (s *Service) listDueTasks(ctx context.Context, in *boardTasksInput) (*rest.Reply[record.Page[DueTask]], error) {
 	f, _ := s.dueFilter(in.BoardFilter)
 	f.Column = in.Column
 	f.Holder = in.Holder

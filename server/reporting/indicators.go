@@ -146,7 +146,7 @@ func countCommunities(top record.Unit, units map[string]record.Unit) int {
 }
 
 // listIndicatorItems lists the items from which one indicator is computed.
-func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
+func (s *Service) listIndicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
 	q, sheet, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
 	if err != nil {
 		return nil, err

@@ -52,7 +52,7 @@ func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record
 }
 
 // getIndicatorSheet returns a district's indicator sheet, with the procedures and registers that can be its sources.
-func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
+func (s *Service) getIndicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
 	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
 		return nil, err

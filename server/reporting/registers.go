@@ -132,7 +132,7 @@ func registerFilter(who *access.Principal, in RegisterChoice) (f record.Register
 }
 
 // listRegisterRows returns a page of a register's rows, with the private values that the session may read.
-func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*rest.Reply[record.Page[RegisterRowView]], error) {
+func (s *Service) listRegisterRows(ctx context.Context, in *registerRowsInput) (*rest.Reply[record.Page[RegisterRowView]], error) {
 	units := access.From(ctx).Units()
 	f, err := registerFilter(access.From(ctx), in.RegisterChoice)
 	if err != nil {

@@ -109,7 +109,7 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 }
 
 // listImportTargets lists the registers into which the session may import.
-func (s *Service) registerTargets(ctx context.Context, _ *struct{}) (*rest.Reply[[]RegisterTarget], error) {
+func (s *Service) listImportTargets(ctx context.Context, _ *struct{}) (*rest.Reply[[]RegisterTarget], error) {
 	return rest.ReplyOf(s.listTargets(ctx))
 }
 
@@ -138,7 +138,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 }
 
 // getRegisterTemplate returns the empty workbook for an import into a register.
-func (s *Service) registerTemplate(ctx context.Context, in *RegisterTargetChoice) (*rest.Stream, error) {
+func (s *Service) getRegisterTemplate(ctx context.Context, in *RegisterTargetChoice) (*rest.Stream, error) {
 	t, r, err := s.findTarget(ctx, *in)
 	if err != nil {
 		return nil, err
@@ -242,7 +242,7 @@ func (s *Service) listImports(ctx context.Context, r registers.Register) ([]reco
 	return s.Registers.RegisterImports(ctx, r.Register, codes)
 }
 
-func (s *Service) registerImports(ctx context.Context, in *RegisterTargetChoice) (*rest.Reply[[]record.RegisterImport], error) {
+func (s *Service) listRegisterImports(ctx context.Context, in *RegisterTargetChoice) (*rest.Reply[[]record.RegisterImport], error) {
 	_, r, err := s.findTarget(ctx, *in)
 	if err != nil {
 		return nil, err

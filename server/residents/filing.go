@@ -84,7 +84,7 @@ type PublicReceipt struct {
 }
 
 // listPublicForms lists the procedures that residents can file, with their fields, communities and privacy notices.
-func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
+func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err

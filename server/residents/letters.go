@@ -77,7 +77,7 @@ func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []
 }
 
 // getResidentLetter returns one letter of a tracking code's case as text, HTML and a Word file.
-func (s *Service) residentLetter(ctx context.Context, in *rest.Body[LetterChoice]) (*rest.Reply[ResidentLetter], error) {
+func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterChoice]) (*rest.Reply[ResidentLetter], error) {
 	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err

@@ -21,10 +21,10 @@ import (
 
 func (s *Service) objectionRoutes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/public/notices/{id}", "publicNotice", access.Public, "收异议的公示", rest.Bind(s.publicNotice)),
+		rest.Get("/public/notices/{id}", "publicNotice", access.Public, "收异议的公示", rest.Bind(s.getPublicNotice)),
 		rest.Post("/public/notices/{id}/objections", "objectPublicly", access.Public, "对公示提出异议", rest.Bind(s.objectPublicly)).
 			Described("查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 20 条以后停 5 分钟，429 resident.paced。"),
-		rest.Get("/cases/{number}/objections", "caseObjections", access.Sees, "对公示的异议", rest.Bind(s.caseObjections)),
+		rest.Get("/cases/{number}/objections", "caseObjections", access.Sees, "对公示的异议", rest.Bind(s.listCaseObjections)),
 		rest.Post("/cases/{number}/objections", "takeObjection", access.Acts, "登记当面提出的异议", rest.Bind(s.takeObjection)).
 			Described("查询码由 Idempotency-Key 得出，交给提异议的人。"),
 		rest.Post("/cases/{number}/objections/replies", "replyToObjections", access.Acts, "答复异议", rest.Bind(s.replyToObjections)),
@@ -86,7 +86,7 @@ func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.C
 }
 
 // getPublicNotice returns a notice that takes objections. After the last day for objections it omits the title and the text.
-func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
+func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
 	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -172,7 +172,7 @@ func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case
 	return rest.Answer(PublicReceipt{Number: k.Number, Code: code}), nil
 }
 
-func (s *Service) caseObjections(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseObjections], error) {
+func (s *Service) listCaseObjections(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseObjections], error) {
 	return rest.ReplyOf(s.Cases.CaseObjections(ctx, in.Number))
 }
 
@@ -180,7 +180,7 @@ func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[Objec
 	if err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer); err != nil {
 		return nil, err
 	}
-	return s.caseObjections(ctx, &in.CasePath)
+	return s.listCaseObjections(ctx, &in.CasePath)
 }
 
 // errObjectorsCode refuses an objector's code wherever an applicant's is needed.

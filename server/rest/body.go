@@ -34,7 +34,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	}
 	if media == "multipart/form-data" {
 		defer setReadDeadline(g, now.Add(FileWithin))()
-		return nil, limitUpload(g)
+		return nil, parseLimitedUpload(g)
 	}
 	defer setReadDeadline(g, now.Add(bodyTimeout))()
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
@@ -68,7 +68,7 @@ func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
 }
 
 // parseLimitedUpload parses a multipart body, and refuses one that is too large or incomplete.
-func limitUpload(g *gin.Context) error {
+func parseLimitedUpload(g *gin.Context) error {
 	const overhead = 64 << 10 // of the form around the file
 	if g.Request.ContentLength > MaxFile+overhead {
 		return ErrFileTooLarge

@@ -68,8 +68,8 @@ func (w *World) Tells(to procedure.Holder, number, source string) {
 
 // The ids of the two deliveries that StockMessages creates.
 var (
-	InPlatform = notify.ID("urged", "member", notify.InApp)
-	OverRobot  = notify.ID("urged", "member", notify.Webhook)
+	InPlatform = notify.DeliveryID("urged", "member", notify.InApp)
+	OverRobot  = notify.DeliveryID("urged", "member", notify.Webhook)
 )
 
 // StockMessages gives the user "member" an in-app message about the sample case, and a delivery that the robot

@@ -73,7 +73,7 @@ func (*fakeVitals) Queues() []opsapi.Queue {
 	return []opsapi.Queue{{Name: "cases", Title: "办件", Stops: "办件停在原处"}, {Name: "chores", Title: "例行", Stops: "提醒不发送"}}
 }
 
-func (f *fakeVitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) {
+func (f *fakeVitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, error) {
 	if f.OnLanes == nil {
 		return []opsapi.Lane{{Kind: "workflow"}, {Kind: "activity"}}, nil
 	}

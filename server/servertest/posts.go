@@ -12,7 +12,7 @@ func (w *World) AlsoHolds(login, unit string, role procedure.Role) string {
 	post := Post(login, unit, role)
 	post.ID += "-" + unit + "-" + string(role)
 	require.NoError(w.T, w.SavePost(w.T.Context(), post))
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 	return post.ID
 }
 

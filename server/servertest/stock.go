@@ -146,7 +146,7 @@ func Delegation(id, from, to string) record.Delegation {
 // AsPrincipal returns a request context with a user's principal.
 func AsPrincipal(t *testing.T, w *World, login string) context.Context {
 	t.Helper()
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 	who, err := w.App.Access.Principal(t.Context(), login, access.AnyPost)
 	require.NoError(t, err)
 	require.NotNil(t, who)

@@ -111,7 +111,7 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 }
 
 // listAccounts lists the service accounts that the session may see, with the choices of their forms.
-func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
+func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
 	who := access.From(ctx)
 	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
 		Webhooks: s.Hosts.Any()}
@@ -143,7 +143,7 @@ func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAc
 	return rest.Answer(out), nil
 }
 
-func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
+func (s *Service) createAccount(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
 	code := strings.TrimSpace(in.Body.Code)
 	if !procedure.ValidServiceCode(code) {
 		return nil, procedure.Invalidf("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
@@ -159,7 +159,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) 
 }
 
 // changeAccount replaces the settings of a service account, or disables or enables it.
-func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
+func (s *Service) changeAccount(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
 	ctx, old, err := s.authorizeAccount(ctx, in.Code, toChange)
 	if err != nil {
 		return nil, err

@@ -93,7 +93,7 @@ func TestSettingsAreChecked(t *testing.T) {
 	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
 
 	w.Leaves("clerk")
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 	require.Contains(t, incidents(w), "示例-孙一已离任")
 	succeeds(admin, put, hotline, settings("revision", 1, "disabled", true))
 	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422, "service.responsible")

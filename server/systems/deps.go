@@ -105,11 +105,11 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/events", "events", access.Sees, "办件事件", rest.Bind(s.readFeed)).ForSystems(record.Scopes()...).
 			Described("先发生的在前。把 next 作为下一次的 after，就不会遗漏；more 为真时马上再读，否则过几秒再读。"),
 
-		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.list)).
+		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.listAccounts)).
 			Described("系统管理、运行监控、审计看到本区的，其他人看到自己负责的。"),
-		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统", rest.Once(s.create)).
+		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统", rest.Once(s.createAccount)).
 			Described("三员分立以后，负责人不能是操作的系统管理员本人，409 service.own。"),
-		rest.Put(account, "changeServiceAccount", access.Administers, "修改、停用对接系统", rest.Once(s.change)),
+		rest.Put(account, "changeServiceAccount", access.Administers, "修改、停用对接系统", rest.Once(s.changeAccount)),
 		rest.Post(account+"/tokens", "issueToken", access.Sees, "签发令牌", rest.Bind(s.issueToken)).WithoutKey().
 			Described("只有负责人能签发。令牌只在这个回答里出现一次。"),
 		rest.Delete(account+"/tokens/{id}", "revokeToken", access.Sees, "吊销令牌", rest.Once(s.revokeToken)),
@@ -121,8 +121,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Delete(subscription, "unsubscribe", access.Sees, "删除订阅", rest.Once(s.unsubscribe)),
 		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).WithoutKey().
 			Described("此后 24 小时，每次推送带新旧两个签名。"),
-		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.ping)),
+		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.queueTestEvent)),
 		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.listPushes)),
-		rest.Post(subscription+"/resend", "resendPushes", access.Sees, "重发事件", rest.Once(s.resend)),
+		rest.Post(subscription+"/resend", "resendPushes", access.Sees, "重发事件", rest.Once(s.resendPushes)),
 	}
 }

@@ -22,7 +22,7 @@ func (s *Service) readFeed(ctx context.Context, in *feedInput) (*rest.Reply[Feed
 	for _, t := range in.Types {
 		q.Types = append(q.Types, procedure.EventType(t))
 	}
-	err := checkTypes(q.Types)
+	err := checkEventTypes(q.Types)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error)
 	return n, nil
 }
 
-func checkTypes(types []procedure.EventType) error {
+func checkEventTypes(types []procedure.EventType) error {
 	for _, t := range types {
 		if !events.IsKnownType(t) {
 			var known []string
@@ -81,7 +81,7 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 	}
 	sub := record.Subscription{ID: rand.Text(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
 		Secret: webhook.NewSecret()}
-	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types)); err != nil {
+	if err := cmp.Or(s.checkReceiver(sub.URL), checkEventTypes(sub.Types)); err != nil {
 		return nil, err
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
@@ -108,7 +108,7 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 		}
 	}
 	if b.Types != nil {
-		if err := checkTypes(*b.Types); err != nil {
+		if err := checkEventTypes(*b.Types); err != nil {
 			return nil, err
 		}
 	}
@@ -168,7 +168,7 @@ func (s *Service) authorizeSending(ctx context.Context, in PartPath) (context.Co
 	return ctx, nil
 }
 
-func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
+func (s *Service) queueTestEvent(ctx context.Context, in *PartPath) (*rest.Done, error) {
 	ctx, err := s.authorizeSending(ctx, *in)
 	if err != nil {
 		return nil, err
@@ -183,7 +183,7 @@ func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
 }
 
 // resendPushes queues one delivery of a subscription again, or all that have failed.
-func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Reply[Resent], error) {
+func (s *Service) resendPushes(ctx context.Context, in *partInput[Resend]) (*rest.Reply[Resent], error) {
 	ctx, err := s.authorizeSending(ctx, in.PartPath)
 	if err != nil {
 		return nil, err

@@ -47,7 +47,7 @@ func (s *Service) Module() module.Module {
 		rest.Get("/workplace", "workplace", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.getStatus)),
 		rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录", rest.Bind(s.readDirectory)).WithoutKey().
 			Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
-		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.directoryTable)).WithoutKey().
+		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.convertDirectoryToTable)).WithoutKey().
 			Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
 	}}
 	m.Schemas.Prefixes = map[string]string{rest.PackageOf[workplace.Member](): "Workplace"}

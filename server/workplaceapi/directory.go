@@ -77,7 +77,7 @@ type tableInput struct {
 }
 
 // convertDirectoryToTable turns the members that readDirectory has returned into a table for the staff import. Nothing is stored.
-func (s *Service) directoryTable(ctx context.Context, in *tableInput) (*rest.Reply[staff.DirectoryTable], error) {
+func (s *Service) convertDirectoryToTable(ctx context.Context, in *tableInput) (*rest.Reply[staff.DirectoryTable], error) {
 	if s.Link == nil {
 		return nil, errOff
 	}

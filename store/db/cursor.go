@@ -23,7 +23,7 @@ type cursor[K Key] struct {
 	Sum  string `json:"s"` // a checksum
 }
 
-func (c cursor[K]) sum() string {
+func (c cursor[K]) checksum() string {
 	c.Sum = ""
 	b, err := json.Marshal(c)
 	if err != nil {
@@ -34,7 +34,7 @@ func (c cursor[K]) sum() string {
 }
 
 func (c cursor[K]) String() string {
-	c.Sum = c.sum()
+	c.Sum = c.checksum()
 	b, err := json.Marshal(c)
 	if err != nil {
 		panic(err)
@@ -48,7 +48,7 @@ func parseCursor[K Key](list, text string) (cursor[K], error) {
 	if err == nil {
 		err = json.Unmarshal(b, &c)
 	}
-	if err != nil || c.List != list || c.Sum != c.sum() {
+	if err != nil || c.List != list || c.Sum != c.checksum() {
 		return c, Invalid(CodeCursor, "翻页标记无效，请从第一页重新打开")
 	}
 	return c, nil

@@ -24,12 +24,12 @@ func (tracing) Name() string { return "gongzhi:traces" }
 func (t tracing) Initialize(db *gorm.DB) error {
 	c := db.Callback()
 	return errors.Join(
-		c.Create().Before("gorm:create").Register("traces:begin", t.begin), c.Create().After("gorm:create").Register("traces:end", t.end),
-		c.Query().Before("gorm:query").Register("traces:begin", t.begin), c.Query().After("gorm:query").Register("traces:end", t.end),
-		c.Update().Before("gorm:update").Register("traces:begin", t.begin), c.Update().After("gorm:update").Register("traces:end", t.end),
-		c.Delete().Before("gorm:delete").Register("traces:begin", t.begin), c.Delete().After("gorm:delete").Register("traces:end", t.end),
-		c.Row().Before("gorm:row").Register("traces:begin", t.begin), c.Row().After("gorm:row").Register("traces:end", t.end),
-		c.Raw().Before("gorm:raw").Register("traces:begin", t.begin), c.Raw().After("gorm:raw").Register("traces:end", t.end),
+		c.Create().Before("gorm:create").Register("traces:begin", t.beginStatementSpan), c.Create().After("gorm:create").Register("traces:end", t.endStatementSpan),
+		c.Query().Before("gorm:query").Register("traces:begin", t.beginStatementSpan), c.Query().After("gorm:query").Register("traces:end", t.endStatementSpan),
+		c.Update().Before("gorm:update").Register("traces:begin", t.beginStatementSpan), c.Update().After("gorm:update").Register("traces:end", t.endStatementSpan),
+		c.Delete().Before("gorm:delete").Register("traces:begin", t.beginStatementSpan), c.Delete().After("gorm:delete").Register("traces:end", t.endStatementSpan),
+		c.Row().Before("gorm:row").Register("traces:begin", t.beginStatementSpan), c.Row().After("gorm:row").Register("traces:end", t.endStatementSpan),
+		c.Raw().Before("gorm:raw").Register("traces:begin", t.beginStatementSpan), c.Raw().After("gorm:raw").Register("traces:end", t.endStatementSpan),
 	)
 }
 
@@ -40,7 +40,7 @@ type tracedStatement struct {
 	outer context.Context // given back to the statement, which may be used again
 }
 
-func (t tracing) begin(db *gorm.DB) {
+func (t tracing) beginStatementSpan(db *gorm.DB) {
 	outer := db.Statement.Context
 	if db.DryRun || db.Error != nil || !trace.SpanFromContext(outer).IsRecording() {
 		return
@@ -49,7 +49,7 @@ func (t tracing) begin(db *gorm.DB) {
 	db.Statement.Context = context.WithValue(ctx, statementKey{}, tracedStatement{span, outer})
 }
 
-func (t tracing) end(db *gorm.DB) {
+func (t tracing) endStatementSpan(db *gorm.DB) {
 	s, ok := db.Statement.Context.Value(statementKey{}).(tracedStatement)
 	if !ok {
 		return

@@ -73,7 +73,7 @@ func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notif
 				})
 				continue
 			}
-			if d.Letter, err = words[d.Kind].Write(notify.FieldsOf(d.Message.Without(ended), d.Person)); err != nil {
+			if d.Letter, err = words[d.Kind].Render(notify.FieldsOf(d.Message.Without(ended), d.Person)); err != nil {
 				return nil, fmt.Errorf("template %s: %w", d.Kind, err)
 			}
 		}

@@ -37,7 +37,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		read := len(messages)
 		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // queued after the mobile numbers were read
 			_, known := mobiles[m.Case]
-			return m.Kind.ForResident() && t.Ready(notify.SMS) && !known
+			return m.Kind.ForResident() && t.IsConfigured(notify.SMS) && !known
 		})
 		f := fanOut{tick: t, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
@@ -152,7 +152,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 	if len(people) == 0 {
 		f.nobody++
 	}
-	f.settle(m, len(people))
+	f.markFannedOut(m, len(people))
 	if m.Obsolete(f.ended) {
 		return nil
 	}
@@ -161,7 +161,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 		if slices.Contains(m.Except, p.User) {
 			continue
 		}
-		letter, err := f.templates[m.Kind].Write(notify.FieldsOf(m, p))
+		letter, err := f.templates[m.Kind].Render(notify.FieldsOf(m, p))
 		if err != nil {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
 		}
@@ -176,7 +176,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 
 // addForExternal adds the delivery of a message to a recipient without an account, if a channel reaches that recipient.
 func (f *fanOut) addForExternal(m notify.Message) error {
-	f.settle(m, 1) // no post is vacant
+	f.markFannedOut(m, 1) // no post is vacant
 	if m.External.Channel == "" {
 		return nil
 	}
@@ -196,8 +196,8 @@ func (f *fanOut) add(d notify.Delivery) error {
 	return err
 }
 
-// settle notes that a message has been fanned out to a number of people.
-func (f *fanOut) settle(m notify.Message, people int) {
+// markFannedOut notes that a message has been fanned out to a number of people.
+func (f *fanOut) markFannedOut(m notify.Message, people int) {
 	f.settled = append(f.settled, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }
 

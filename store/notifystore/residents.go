@@ -64,7 +64,7 @@ func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message)
 
 // pendingMobiles is residentMobiles for the next batch of the outbox. It returns nil if SMS is not set up.
 func (s *Store) pendingMobiles(ctx context.Context, t notify.Tick) (map[string]string, error) {
-	if !t.Ready(notify.SMS) {
+	if !t.IsConfigured(notify.SMS) {
 		return nil, nil
 	}
 	messages, err := pendingMessages(s.db.Write(ctx))
@@ -90,7 +90,7 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 
 // addForResident adds the delivery of a resident's message, if the resident has left a mobile number.
 func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
-	f.settle(m, 1) // no post is vacant
+	f.markFannedOut(m, 1) // no post is vacant
 	if mobile == "" {
 		return nil
 	}

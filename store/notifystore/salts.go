@@ -25,5 +25,5 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 }
 
 func (s deliverySalts) deriveID(d notify.Delivery) string {
-	return notify.ID(s.restore+s.cases[d.Case]+d.Message.Source, d.Person.User, d.Channel)
+	return notify.DeliveryID(s.restore+s.cases[d.Case]+d.Message.Source, d.Person.User, d.Channel)
 }

@@ -27,7 +27,7 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	}
 	d := record.AuditEntry{Kind: record.AuditAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
 	d.Changes = store.AppendChange(d.Changes, "姓名", old.Name, now.Name)
-	d.Changes = store.AppendChange(d.Changes, "状态", store.DescribeUse(old.Disabled), store.DescribeUse(now.Disabled))
+	d.Changes = store.AppendChange(d.Changes, "状态", store.EnabledLabel(old.Disabled), store.EnabledLabel(now.Disabled))
 	if c.PasswordHash != nil {
 		d.Changes = store.AppendChange(d.Changes, "密码", "", "已更换")
 	}

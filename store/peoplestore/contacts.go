@@ -151,7 +151,7 @@ func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool
 
 // RecordWorkplaceSignIn marks a user's workplace account as used. Its first use restarts the period in which the administrator who
 // bound it counts as controlling the account.
-func (s *Store) UseWorkplace(ctx context.Context, user string) error {
+func (s *Store) RecordWorkplaceSignIn(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		first := tx.Model(&contactRow{}).Where("user_id = ? AND NOT used", user).Update("used", true)
 		if first.Error != nil || first.RowsAffected == 0 {

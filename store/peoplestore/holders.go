@@ -23,7 +23,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if err != nil || len(units) == 0 {
 		return nil, err
 	}
-	units = oncePerSuccessor(units)
+	units = dedupeMergedUnits(units)
 	var named postRow
 	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
 	if err != nil {
@@ -45,7 +45,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 }
 
 // dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through another merged unit.
-func oncePerSuccessor(units []store.UnitRow) []store.UnitRow {
+func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 	asked := map[string]bool{}
 	for _, u := range units {
 		asked[u.Code] = true

@@ -28,7 +28,7 @@ type textsRow struct {
 func (textsRow) TableName() string { return "roll_texts" }
 
 // owner returns the associated data that ties the encrypted body to its row.
-func (r textsRow) whose() string { return fmt.Sprint("texts ", r.Part) }
+func (r textsRow) owner() string { return fmt.Sprint("texts ", r.Part) }
 
 // personSeparator separates two people in a textsRow. No stored text contains it.
 const personSeparator = "\x00"
@@ -70,7 +70,7 @@ func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 	rows := make([]textsRow, len(parts))
 	for i, t := range parts {
 		rows[i] = textsRow{Roll: r.number, Part: last + 1 + i}
-		rows[i].Body = r.lock.SealText(rows[i].whose(), t.all.String())
+		rows[i].Body = r.lock.SealText(rows[i].owner(), t.all.String())
 	}
 	for few := range slices.Chunk(rows, 2) { // the driver grows its buffers anew for a larger statement
 		if err := tx.Create(&few).Error; err != nil {
@@ -97,9 +97,9 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 		if err := rows.Scan(&row.Part, &row.Body); err != nil {
 			return err
 		}
-		all, ok := r.lock.OpenText(row.whose(), row.Body)
+		all, ok := r.lock.OpenText(row.owner(), row.Body)
 		if !ok {
-			return r.errUndecryptable(row.whose())
+			return r.errUndecryptable(row.owner())
 		}
 		if all = namePadding.Replace(all); !strings.Contains(all, wanted) {
 			return nil

@@ -60,13 +60,13 @@ func Open(ctx context.Context, o store.Options) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return join(core), nil
+	return newStore(core), nil
 }
 
 // Unopened returns a store without a database, like store.Unopened.
-func Unopened() *Store { return join(store.Unopened()) }
+func Unopened() *Store { return newStore(store.Unopened()) }
 
-func join(core *store.Store) *Store {
+func newStore(core *store.Store) *Store {
 	systems := systemstore.New(core)
 	people := peoplestore.New(core, systems.Reader)
 	return &Store{

@@ -45,11 +45,13 @@ func momentOrZero(us int64) time.Time {
 	return db.Moment(us)
 }
 
-func workplaceError(what string, err error) error { return db.Wrap(err, what+" of the workplace app") }
+func wrapWorkplaceError(what string, err error) error {
+	return db.Wrap(err, what+" of the workplace app")
+}
 
 // CountWorkplaceCall adds one to the month's count of calls to the workplace app.
 func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
-	return workplaceError("count a call", s.db.Write(ctx).Exec(`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
+	return wrapWorkplaceError("count a call", s.db.Write(ctx).Exec(`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
 		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month).Error)
 }
 
@@ -65,14 +67,14 @@ func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error
 func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Time) (s workplace.Status, err error) {
 	var faults []workplaceFaultRow
 	if err := r.db.Read(ctx).Where("until > ?", db.Micros(now)).Order("part").Find(&faults).Error; err != nil {
-		return s, workplaceError("read the faults", err)
+		return s, wrapWorkplaceError("read the faults", err)
 	}
 	for _, f := range faults {
 		s.Faults = append(s.Faults, workplace.Fault{Part: workplace.Part(f.Part), Reason: f.Reason, Until: db.Moment(f.Until)})
 	}
 	err = r.db.Read(ctx).Raw(`SELECT COALESCE((SELECT calls FROM workplace_calls WHERE month = ?), 0), count(*), COALESCE(max(reason), '')
 		FROM workplace_todos WHERE reason <> ''`, month).Row().Scan(&s.Calls, &s.StuckTodos, &s.StuckReason)
-	return s, workplaceError("read the status", err)
+	return s, wrapWorkplaceError("read the status", err)
 }
 
 // WorkplaceSends returns the times of the stored messages to a user, newest first, and the number that the next attempt of a
@@ -86,7 +88,7 @@ func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (tim
 			answered = max(answered, row.N+1)
 		}
 	}
-	return times, answered, workplaceError("read the messages", err)
+	return times, answered, wrapWorkplaceError("read the messages", err)
 }
 
 // NoteWorkplaceSend stores a message that was sent to the workplace app, with the time to ask for its receipt. It is idempotent.
@@ -103,7 +105,7 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 		Where("NOT EXISTS (SELECT 1 FROM deliveries WHERE deliveries.id = workplace_sends.delivery AND deliveries.state = 'sending')").
 		Order("next_at").Limit(limit).Find(&rows).Error
 	if err != nil || len(rows) == 0 {
-		return nil, workplaceError("read the receipts", err)
+		return nil, wrapWorkplaceError("read the receipts", err)
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
@@ -118,13 +120,13 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 		}
 		return nil
 	})
-	return list, workplaceError("claim the receipts", err)
+	return list, wrapWorkplaceError("claim the receipts", err)
 }
 
 // SettleReceipt stores the count of checks of a receipt and the time of the next. With a reason it also notes that on the delivery
 // and, if failed is set, marks the delivery as failed.
 func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
-	return workplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
+	return wrapWorkplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error
 		if err != nil || reason == "" {
 			return err
@@ -144,5 +146,5 @@ func (s *Store) ForgetWorkplaceSends(ctx context.Context, before time.Time) erro
 	if err == nil && len(old) > 0 {
 		err = s.db.Write(ctx).Where("at < ?", db.Micros(before)).Delete(&workplaceSendRow{}).Error
 	}
-	return workplaceError("forget old messages", err)
+	return wrapWorkplaceError("forget old messages", err)
 }

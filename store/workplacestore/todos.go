@@ -72,7 +72,7 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 		return err
 	}, dueTodosQuery(), []any{day, day, day, day, db.Micros(now), limit})
 	if err != nil || len(due) == 0 {
-		return nil, workplaceError("read the to-dos", err)
+		return nil, wrapWorkplaceError("read the to-dos", err)
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
@@ -88,12 +88,12 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 		}
 		return nil
 	})
-	return list, workplaceError("claim the to-dos", err)
+	return list, wrapWorkplaceError("claim the to-dos", err)
 }
 
 // SaveTodo updates a stored to-do with its state in the workplace app, its failures and the time of its next attempt.
 func (s *Store) SaveTodo(ctx context.Context, t workplace.Todo) error {
-	return workplaceError("save a to-do", s.db.Write(ctx).Model(&workplaceTodoRow{}).Where("source = ?", t.Source).Updates(map[string]any{
+	return wrapWorkplaceError("save a to-do", s.db.Write(ctx).Model(&workplaceTodoRow{}).Where("source = ?", t.Source).Updates(map[string]any{
 		"owner": t.Owner, "created": t.Created, "remote": t.Remote, "deadline": microsOrNever(t.Deadline), "failures": t.Failures, "reason": t.Reason,
 		"next_at": db.Micros(t.Next),
 	}).Error)

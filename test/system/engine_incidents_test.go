@@ -82,7 +82,7 @@ func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
 	var lanes []engine.Lane
 	eventually(t, "both kinds of work are asked for", settleLimit, func() bool {
 		var err error
-		lanes, err = m.Lanes(t.Context(), engine.TaskQueue)
+		lanes, err = m.QueueStats(t.Context(), engine.TaskQueue)
 		return err == nil && len(lanes) == 2 && lanes[0].Kind == "workflow" && lanes[1].Kind == "activity" &&
 			len(lanes[0].Pollers) > 0 && len(lanes[1].Pollers) > 0
 	})
@@ -98,7 +98,7 @@ func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
 	require.Equal(t, embedded.DefaultRetention, kept)
 	absent := engine.NewInspector(c, "absent")
 	var said *procedure.Error
-	_, err = absent.Lanes(t.Context(), engine.TaskQueue)
+	_, err = absent.QueueStats(t.Context(), engine.TaskQueue)
 	require.ErrorAs(t, err, &said)
 	require.Contains(t, said.Message, "没有命名空间 absent")
 }

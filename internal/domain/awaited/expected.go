@@ -34,7 +34,7 @@ func (p Planner) setExpectedDay(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
 	item.Basis = procedure.Basis{Text: figure.Source.Article + "：" + figure.Source.Text, Tag: string(figure.Source.Tag)}
-	return item.expectOn(day)
+	return item.withExpectedDay(day)
 }
 
 // TaskItem returns the item of a task that has no deadline, with an expected day from the district's default period. If a task of the
@@ -45,7 +45,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if stage.Lengthy {
 		key = LongFigure
 	}
-	item := taskItem(t)
+	item := newTaskItem(t)
 	if t.Transferred != nil {
 		item.Since = *t.Transferred
 	}
@@ -64,7 +64,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	}
 	if latest.Before(item.Day) {
 		item.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
-		return item.expectOn(latest)
+		return item.withExpectedDay(latest)
 	}
 	return item
 }
@@ -72,7 +72,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 // WaitItem returns the item of a wait for an outside body, without a holder. Its expected day ends the default period, or is w.Until
 // if that is later.
 func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
-	item := caseItem(c, Wait, w.Since)
+	item := newCaseItem(c, Wait, w.Since)
 	item.Cause = "wait/" + c.Number + "/" + w.Wait
 	item.Stage = w.Wait
 	item.Title = procedure.WaitSubject(w.For)
@@ -89,7 +89,7 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 
 // PauseItem returns the item of a paused clock, without a holder.
 func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
-	item := caseItem(c, Pause, pausedSince(d.Deadline))
+	item := newCaseItem(c, Pause, pausedSince(d.Deadline))
 	item.Cause = fmt.Sprintf("clock/%s/%s/%d", c.Number, d.Clock, item.Since.Unix())
 	item.Stage = d.Clock
 	item.Title = d.Title
@@ -100,7 +100,7 @@ func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
 
 // SuspensionItem returns the item of a suspended case, without a holder.
 func (p Planner) SuspensionItem(c record.Case) Item {
-	item := caseItem(c, Suspension, c.Suspended.Since)
+	item := newCaseItem(c, Suspension, c.Suspended.Since)
 	item.Cause = fmt.Sprintf("suspended/%s/%d", c.Number, item.Since.Unix())
 	item.Title = "挂起"
 	item.Does = "查清原因，解除挂起"

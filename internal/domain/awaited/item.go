@@ -69,13 +69,13 @@ type Item struct {
 // Late reports whether the item's deadline or expected day has passed.
 func (i Item) Late(now time.Time) bool { return !now.Before(i.Due) }
 
-func (i Item) expectOn(day calendar.Date) Item {
+func (i Item) withExpectedDay(day calendar.Date) Item {
 	i.Day = day
 	i.Due = day.End()
 	return i
 }
 
-func taskItem(t record.Task) Item {
+func newTaskItem(t record.Task) Item {
 	item := Item{
 		Cause: t.ID, Reason: Task, Case: t.Case, CaseTitle: t.CaseTitle, Kind: t.Kind, Task: t.ID, Stage: t.Stage, Title: t.Title,
 		Does: t.Asks(), Subject: t.Subject, Holder: t.Holder, ReadAt: t.ReadAt, Since: t.OpenedAt, Basis: t.Basis,
@@ -88,7 +88,7 @@ func taskItem(t record.Task) Item {
 }
 
 // newCaseItem returns an item that belongs to the case as a whole, not to one of its tasks.
-func caseItem(c record.Case, reason Reason, since time.Time) Item {
+func newCaseItem(c record.Case, reason Reason, since time.Time) Item {
 	item := Item{Reason: reason, Case: c.Number, CaseTitle: c.Title, Kind: c.Kind, Since: since}
 	if c.Suspended != nil && reason != Suspension {
 		item.Obstacle = Suspended
@@ -98,7 +98,7 @@ func caseItem(c record.Case, reason Reason, since time.Time) Item {
 
 // DeadlineItem returns the item of a task that has a deadline.
 func DeadlineItem(t record.Task) Item {
-	item := taskItem(t)
+	item := newTaskItem(t)
 	item.Deadline = true
 	item.Due = *t.Due
 	item.Day = lastDay(*t.Due)
@@ -111,7 +111,7 @@ const MinLapses = 2
 // LapsesItem returns the item of a task whose holder let the rounds before it end by silence. It is late from the start, and its cause
 // stays the same over the rounds.
 func LapsesItem(t record.Task) Item {
-	item := taskItem(t)
+	item := newTaskItem(t)
 	post := t.Post()
 	item.Reason = Lapses
 	item.Cause = fmt.Sprintf("lapses/%s/%s/%s/%s/%s", t.Case, t.Stage, post.Unit, post.Role, post.User)

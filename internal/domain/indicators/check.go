@@ -17,7 +17,7 @@ const (
 // MaxIndicators bounds the number of queries needed to compute a sheet.
 const MaxIndicators = 60
 
-func refuse(format string, args ...any) error {
+func newSheetError(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
 }
 
@@ -31,31 +31,31 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 		kept := System{Title: strings.TrimSpace(system.Title)}
 		switch {
 		case kept.Title == "":
-			return s, refuse("第 %d 个体系还没有名称。", n+1)
+			return s, newSheetError("第 %d 个体系还没有名称。", n+1)
 		case systems[kept.Title]:
-			return s, refuse("有两个体系都叫「%s」，请改掉一个。", kept.Title)
+			return s, newSheetError("有两个体系都叫「%s」，请改掉一个。", kept.Title)
 		}
 		systems[kept.Title] = true
 		for m, one := range system.Indicators {
 			one.Title = strings.TrimSpace(one.Title)
 			switch {
 			case one.Title == "":
-				return s, refuse("「%s」的第 %d 项指标还没有名称。", kept.Title, m+1)
+				return s, newSheetError("「%s」的第 %d 项指标还没有名称。", kept.Title, m+1)
 			case titles[one.Title]:
-				return s, refuse("有两项指标都叫「%s」，请改掉一个。", one.Title)
+				return s, newSheetError("有两项指标都叫「%s」，请改掉一个。", one.Title)
 			}
 			titles[one.Title] = true
 			one.Source = one.Source.withoutUnusedFields(catalog)
 			one.Each = one.Each && !one.Source.Way.Share()
 			if why := one.validate(catalog); why != "" {
-				return s, refuse("「%s」%s。", one.Title, why)
+				return s, newSheetError("「%s」%s。", one.Title, why)
 			}
 			kept.Indicators = append(kept.Indicators, one)
 		}
 		clean.Systems = append(clean.Systems, kept)
 	}
 	if len(titles) > MaxIndicators {
-		return s, refuse("指标最多 %d 项，现在有 %d 项。", MaxIndicators, len(titles))
+		return s, newSheetError("指标最多 %d 项，现在有 %d 项。", MaxIndicators, len(titles))
 	}
 	return clean, nil
 }

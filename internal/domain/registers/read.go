@@ -38,7 +38,7 @@ type reader struct {
 
 // Read reads the rows of a register from a file. answers resolve the questions of an earlier Report.
 func Read(name string, content []byte, answers map[string]string, register Register) (Report, error) {
-	r := &reader{Register: register, layout: register.layout(), directory: newDirectory(register)}
+	r := &reader{Register: register, layout: register.buildLayout(), directory: newDirectory(register)}
 	var err error
 	if r.table, err = table.Read(name, content, r.layout.Spec, answers); err != nil {
 		return Report{}, err
@@ -123,7 +123,7 @@ func (r *reader) readLine(row *table.Row) *line {
 			l.ImportedRow.Number = shown
 		}
 		if isImported(c) {
-			l.Values[c.Field] = encode(value)
+			l.Values[c.Field] = mustEncodeJSON(value)
 		}
 	}
 	if name := row.Text(r.layout.unit); name != "" {

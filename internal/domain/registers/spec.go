@@ -51,7 +51,7 @@ var (
 )
 
 // Template returns the empty table of a register as an .xlsx file.
-func Template(r Register) ([]byte, error) { return table.Template(r.layout().Spec, "xlsx") }
+func Template(r Register) ([]byte, error) { return table.Template(r.buildLayout().Spec, "xlsx") }
 
 func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
 
@@ -69,7 +69,7 @@ func (r Register) fields() []procedure.Column {
 }
 
 // buildLayout returns the spreadsheet columns of the register: its fields, then unit, state, and the columns that only exports have.
-func (r Register) layout() layout {
+func (r Register) buildLayout() layout {
 	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
 	for i, c := range r.fields() {
@@ -184,12 +184,12 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 // wordColumn completes a column that takes one of some words, in any width and case.
 func wordColumn(c table.Column, list []string) table.Column {
 	c.Kind, c.Words = table.Word, list
-	c.Means = func(text string) string { return wordOf(list, text) }
+	c.Means = func(text string) string { return findWord(list, text) }
 	return c
 }
 
 // findWord returns the word of list that equals text apart from width, case and spaces, or "".
-func wordOf(list []string, text string) string {
+func findWord(list []string, text string) string {
 	if i := slices.IndexFunc(list, func(word string) bool { return foldText(word) == foldText(text) }); i >= 0 {
 		return list[i]
 	}

@@ -18,7 +18,7 @@ func Covers(own, other record.Unit) bool {
 // importableUnits returns the units for which the importer may bring rows, in the order of the tree.
 func (r Register) importableUnits() (units []record.Unit) {
 	for _, u := range r.Units {
-		if Covers(r.Units[r.Unit], u) && inUse(u) {
+		if Covers(r.Units[r.Unit], u) && isInUse(u) {
 			units = append(units, u)
 		}
 	}
@@ -26,7 +26,7 @@ func (r Register) importableUnits() (units []record.Unit) {
 	return units
 }
 
-func inUse(u record.Unit) bool { return !u.Disabled && u.MergedInto == "" }
+func isInUse(u record.Unit) bool { return !u.Disabled && u.MergedInto == "" }
 
 // unitEnding is what people add to the name of a street or a community, or leave off.
 var unitEnding = regexp.MustCompile(`(社区|街道)?(居民委员会|居委会|办事处)?$`)
@@ -38,12 +38,12 @@ type directory struct {
 }
 
 // shortNameKey returns the lookup key of a unit's name without endings such as 社区 or 办事处.
-func shortName(name string) string { return "~" + unitEnding.ReplaceAllString(foldText(name), "") }
+func shortNameKey(name string) string { return "~" + unitEnding.ReplaceAllString(foldText(name), "") }
 
 func newDirectory(r Register) directory {
 	d := directory{own: r.Units[r.Unit], named: map[string][]record.Unit{}}
 	for _, u := range r.Units {
-		for _, key := range slices.Compact([]string{foldText(u.Code), foldText(u.Name), shortName(u.Name)}) {
+		for _, key := range slices.Compact([]string{foldText(u.Code), foldText(u.Name), shortNameKey(u.Name)}) {
 			d.named[key] = append(d.named[key], u)
 		}
 	}
@@ -53,9 +53,9 @@ func newDirectory(r Register) directory {
 // find returns the unit of a level (empty: any) that a text names, or why there is none. Among units of the same name it prefers one
 // that is in use, then one in the importer's area.
 func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
-	for _, key := range []string{foldText(text), shortName(text)} {
+	for _, key := range []string{foldText(text), shortNameKey(text)} {
 		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })
-		for _, preferred := range []func(record.Unit) bool{inUse, func(u record.Unit) bool { return Covers(d.own, u) }} {
+		for _, preferred := range []func(record.Unit) bool{isInUse, func(u record.Unit) bool { return Covers(d.own, u) }} {
 			if slices.ContainsFunc(found, preferred) {
 				found = slices.DeleteFunc(found, func(u record.Unit) bool { return !preferred(u) })
 			}
@@ -63,7 +63,7 @@ func (d directory) find(text string, level procedure.Level) (u record.Unit, why 
 		switch {
 		case len(found) > 1:
 			return u, "有几个单位叫“" + table.Shorten(text) + "”，请写全称或者单位代码"
-		case len(found) == 1 && !inUse(found[0]):
+		case len(found) == 1 && !isInUse(found[0]):
 			return found[0], "“" + found[0].Name + "”已经停用或者合并"
 		case len(found) == 1:
 			return found[0], ""

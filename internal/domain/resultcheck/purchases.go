@@ -92,7 +92,7 @@ func (c *checker) findWinners(notice entry, offers []bid) []bid {
 	c.decode(notice.Event, notice.Fields, &recorded)
 	return slices.DeleteFunc(slices.Clone(offers), func(o bid) bool {
 		if recorded.Facts == nil {
-			return !formerNoticeNames(notice, o)
+			return !formerNoticeNamesOffer(notice, o)
 		}
 		w := recorded.Facts.Winner
 		return o.Price != w.Price || !identity.Firm{Name: o.Name, Code: o.Code}.Same(identity.Firm{Name: w.Name, Code: w.Code})

@@ -79,7 +79,7 @@ func (h Homes) rejectDuplicate(d, other *Home) {
 }
 
 // mayBeSameHome reports whether two rows could be duplicates: they are not known to be on different floors, and not both stored.
-func mayBeOne(a, b *Home) bool {
+func mayBeSameHome(a, b *Home) bool {
 	x, known := a.Level()
 	y, also := b.Level()
 	return a != b && a.Code != b.Code && (!known || !also || x == y) && (!a.Row.IsStored() || !b.Row.IsStored())
@@ -119,7 +119,7 @@ func (h Homes) compareJoined() {
 			at := homeKey{p.Key(), d.Parking}
 			if other, there := joined[at]; !there {
 				joined[at] = part{d, i, p.Room}
-			} else if mayBeOne(d, other.Home) {
+			} else if mayBeSameHome(d, other.Home) {
 				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了", table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
 			}
 		}
@@ -129,7 +129,7 @@ func (h Homes) compareJoined() {
 	}
 	for i, d := range h.All {
 		switch larger, there := joined[homeKey{d.Key(), d.Parking}]; {
-		case !there || !mayBeOne(d, larger.Home):
+		case !there || !mayBeSameHome(d, larger.Home):
 		case larger.index > i:
 			larger.Row.Reject(h.Room, "其中的“%s”，%s已经有了", table.Shorten(larger.room), d.Row.At())
 		default:
@@ -160,7 +160,7 @@ func (h Homes) compareStairs() {
 	for _, d := range lacking {
 		choices, about, others := []table.Choice{{Value: no, Label: "另有一处"}}, "stair\n"+d.Code, map[string]*Home{}
 		for _, other := range stairs[without(d)] {
-			if mayBeOne(d, other) && other.Code != no {
+			if mayBeSameHome(d, other) && other.Code != no {
 				choices = append(choices, table.Choice{Value: other.Code, Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code))})
 				about, others[other.Code] = about+"\n"+other.Code, other
 			}
@@ -185,7 +185,7 @@ func (h Homes) compareShorter(homes map[homeKey]*Home) {
 	for _, d := range h.All {
 		for _, s := range d.Shorter() {
 			other := homes[homeKey{s.Key, d.Parking}]
-			if other == nil || other.Use != d.Use || !mayBeOne(d, other) {
+			if other == nil || other.Use != d.Use || !mayBeSameHome(d, other) {
 				continue
 			}
 			answer, _ := h.Ask(table.Question{

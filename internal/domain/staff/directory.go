@@ -239,7 +239,7 @@ func (d *directory) matchAccount(e *entry) {
 		return !slices.Contains(record.Mobiles(e.Phone), d.known.Contacts[u.ID].Phone)
 	})
 	if len(same) == 0 {
-		how, same = "单位", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool { return !e.worksWith(u) })
+		how, same = "单位", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool { return !e.sharesUnitWith(u) })
 	}
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
@@ -256,11 +256,11 @@ func (d *directory) matchAccount(e *entry) {
 
 // mayBeSamePerson reports whether a namesake may be this person. One in another unit with another workplace account is not.
 func (d *directory) mayBeSamePerson(e *entry, u record.User) bool {
-	return d.known.Contacts[u.ID].Workplace == "" || e.worksWith(u)
+	return d.known.Contacts[u.ID].Workplace == "" || e.sharesUnitWith(u)
 }
 
 // sharesUnitWith reports whether u has a post in one of the entry's units.
-func (e *entry) worksWith(u record.User) bool {
+func (e *entry) sharesUnitWith(u record.User) bool {
 	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
 		return slices.ContainsFunc(e.units, func(unit record.Unit) bool { return unit.Code == p.Unit })
 	})
@@ -274,7 +274,7 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	}
 	if !identity.SameName(e.Name, u.Name) {
 		e.assumption = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
-	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.worksWith(u) {
+	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.sharesUnitWith(u) {
 		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName + "。岗位不会改动，调动了的请另外办"
 	}
 	e.login, e.Name = u.ID, u.Name

@@ -66,10 +66,10 @@ func (t *Table) tidyCells() {
 
 // tidyText removes format characters from a cell's text. Except in Prose, it removes line breaks or turns them into entry separators.
 func (c Column) tidyText(text string) string {
-	if strings.ContainsFunc(text, isFormat) {
-		text = strings.TrimFunc(text, func(r rune) bool { return isFormat(r) || isBlank(r) })
+	if strings.ContainsFunc(text, isFormatCharacter) {
+		text = strings.TrimFunc(text, func(r rune) bool { return isFormatCharacter(r) || isBlank(r) })
 		text = strings.Map(func(r rune) rune {
-			if isFormat(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) { // within a text it changes what one reads
+			if isFormatCharacter(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) { // within a text it changes what one reads
 				return -1
 			}
 			return r
@@ -87,7 +87,7 @@ func (c Column) tidyText(text string) string {
 	return wrappedLine.ReplaceAllString(text, "$1$2")
 }
 
-func isFormat(r rune) bool { return r > unicode.MaxASCII && unicode.Is(unicode.Cf, r) }
+func isFormatCharacter(r rune) bool { return r > unicode.MaxASCII && unicode.Is(unicode.Cf, r) }
 
 // fillDown copies values down into the empty cells of a Sparse column that is mostly empty, unless the user answers no when asked. A
 // run ends where an earlier Sparse column has a new value.

@@ -43,7 +43,7 @@ func (s Spec) errUnsupported(what string) error {
 }
 
 // explainDecodingError converts a decoding error to a refusal with a Chinese message.
-func (s Spec) decodingRefusal(err error) error {
+func (s Spec) explainDecodingError(err error) error {
 	switch {
 	case errors.As(err, new(*procedure.Error)):
 		return err
@@ -111,12 +111,12 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	case htmlStart.MatchString(head):
 		sheets, err = readHTML(content, spec)
 	case isText || isDelimited(content):
-		sheets, err = readText(content, spec, spec.names())
+		sheets, err = readText(content, spec, spec.knownHeadings())
 	default:
 		err = errShape
 	}
 	if err != nil {
-		return nil, nil, spec.decodingRefusal(err)
+		return nil, nil, spec.explainDecodingError(err)
 	}
 	return sheets, notes, nil
 }

@@ -43,7 +43,7 @@ func (g *grid) put(p place, c Cell, rest string) error {
 	if p.column >= g.spec.Limits.Columns {
 		return g.spec.errTooWide()
 	}
-	l := g.line(p.row)
+	l := g.getOrAddLine(p.row)
 	l.hidden = l.hidden || p.hidden
 	g.widen(l, p.column)
 	if g.used.cells > maxCells || g.used.rows > g.spec.Limits.Rows+maxBesides {
@@ -66,7 +66,7 @@ func (l *line) setCell(column int, c Cell, rest string) {
 	}
 }
 
-func (g *grid) line(row int) *line {
+func (g *grid) getOrAddLine(row int) *line {
 	at, known := g.index[row]
 	if !known {
 		at = len(g.lines)

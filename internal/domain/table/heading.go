@@ -95,7 +95,7 @@ type name struct {
 type names map[string]name
 
 // knownHeadings returns all accepted headings of the Spec's columns, folded, with and without units.
-func (s Spec) names() names {
+func (s Spec) knownHeadings() names {
 	all := names{}
 	for i, c := range s.Columns {
 		add := func(r rank, headings ...string) {

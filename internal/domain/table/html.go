@@ -65,7 +65,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	return splitTables(rows, h.ends, spec.names()), nil
+	return splitTables(rows, h.ends, spec.knownHeadings()), nil
 }
 
 func (h *htmlReader) read(text string) error {

@@ -88,7 +88,7 @@ func (h *htmlReader) endCell() error {
 	case read.text != "":
 		c.Text = trimValue(read.text)
 	case storedNumber.MatchString(read.number) && (read.format != "" || shownNumber.MatchString(c.Text)):
-		c = h.style(read.format).numberCell(read.number, h.from1904)
+		c = h.cachedStyle(read.format).numberCell(read.number, h.from1904)
 	case read.isNumber && storedNumber.MatchString(c.Text) && shownNumber.MatchString(c.Text):
 		c = style{}.numberCell(c.Text, false)
 	}
@@ -96,10 +96,10 @@ func (h *htmlReader) endCell() error {
 }
 
 // cachedStyle returns the style of a number format, parsing each format only once.
-func (h *htmlReader) style(format string) style {
+func (h *htmlReader) cachedStyle(format string) style {
 	s, known := h.formats[format]
 	if !known {
-		s = styleOf(format)
+		s = parseNumberFormat(format)
 		h.formats[format] = s
 	}
 	return s

@@ -16,7 +16,7 @@ var moneyHeadingUnits = []string{"单位万元", "单位千元", "单位元", "�
 
 var (
 	headingUnit = regexp.MustCompile(`([万千]元|万|元)$`)
-	// statedUnit is how a title or a footnote gives the unit: 单位：万元, （万元）, 以万元计.
+	// findStatedMoneyUnit is how a title or a footnote gives the unit: 单位：万元, （万元）, 以万元计.
 	statedUnit = regexp.MustCompile(`(?:单位均?[:为是]?|\(|以|^)(?:人民币)?([万千]?元)(?:[)计为,;。]|人民币|$|\p{Han})`)
 	bareWan    = regexp.MustCompile(`(单位[:为是]?)万元?`)
 	// bareAmount has no unit of its own.
@@ -26,7 +26,7 @@ var (
 )
 
 // findMoneyUnits sets b.units to the unit, such as 万元, of each Money column: from its heading, or else from titles and footnotes.
-func (f *finder) findUnits(b *block) {
+func (f *finder) findMoneyUnits(b *block) {
 	b.units = map[int]string{}
 	for i, c := range f.spec.Columns {
 		if c.Kind != Money || b.columns[i] == nil {
@@ -39,7 +39,7 @@ func (f *finder) findUnits(b *block) {
 			}
 		}
 		if found == "" {
-			found = f.statedUnit(b, c)
+			found = f.findStatedMoneyUnit(b, c)
 		}
 		if found != "" && found != "元" {
 			b.units[i] = strings.TrimSuffix(found, "元")
@@ -48,8 +48,8 @@ func (f *finder) findUnits(b *block) {
 	}
 }
 
-// statedUnit returns the unit that the titles and footnotes of a block give. If they give several, the user is asked.
-func (f *finder) statedUnit(b *block, c Column) string {
+// findStatedMoneyUnit returns the unit that the titles and footnotes of a block give. If they give several, the user is asked.
+func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	data := map[int]bool{}
 	for _, r := range b.records {
 		data[r.number] = true
@@ -76,8 +76,8 @@ func (f *finder) statedUnit(b *block, c Column) string {
 	return answer
 }
 
-// unitOf returns the unit of a record's amount: 万, 千 or "". A column that is not read may give it for each row.
-func (b *block) unitOf(r record, column int) string {
+// moneyUnitOf returns the unit of a record's amount: 万, 千 or "". A column that is not read may give it for each row.
+func (b *block) moneyUnitOf(r record, column int) string {
 	for _, at := range b.unused {
 		if text := cellAt(r.cells, at).Text; text == "万元" || text == "千元" || text == "元" {
 			return strings.TrimSuffix(text, "元")

@@ -175,7 +175,7 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 
 // checkIdentityNumbers asks once about all identity numbers with a wrong check digit, and rejects their rows if the user says so. Such
 // a number cannot exist, though a register may have it.
-func (t *Table) checkDocuments() {
+func (t *Table) checkIdentityNumbers() {
 	for i, c := range t.spec.Columns {
 		if c.Kind != Document {
 			continue

@@ -13,7 +13,7 @@ func (f *finder) readBlocks(all []*block) {
 	var counts []string
 	for _, b := range all {
 		before := len(f.all)
-		f.findUnits(b)
+		f.findMoneyUnits(b)
 		f.readBlock(b)
 		counts = append(counts, fmt.Sprintf("“%s” %d 行", Shorten(b.label), len(f.all)-before))
 	}
@@ -32,7 +32,7 @@ func (f *finder) readBlock(b *block) {
 	first, hidden, empty := len(f.all), 0, 0
 	for n, r := range b.records {
 		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false)}
-		if !slices.ContainsFunc(row.Cells, isOwn) {
+		if !slices.ContainsFunc(row.Cells, hasOwnValue) {
 			empty++
 			continue
 		}
@@ -66,7 +66,7 @@ func (f *finder) readBlock(b *block) {
 }
 
 // hasOwnValue reports whether a cell is filled, and not merely by a merged range or a section title.
-func isOwn(c Cell) bool { return c != Cell{} && !c.Joined }
+func hasOwnValue(c Cell) bool { return c != Cell{} && !c.Joined }
 
 // noteLayout adds notes on the rows and columns of a block that were skipped or reinterpreted, and updates Table.Has and Table.Unused.
 func (f *finder) noteLayout(b *block) {
@@ -123,7 +123,7 @@ func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 			cells[i] = Cell{Text: implied, Joined: true}
 		}
 		if f.spec.Columns[i].Kind == Money {
-			cells[i] = convertToYuan(cells[i], b.unitOf(r, i))
+			cells[i] = convertToYuan(cells[i], b.moneyUnitOf(r, i))
 		}
 	}
 	return cells
@@ -195,10 +195,10 @@ func (f *finder) askStruck(b *block) bool {
 // that keeps its cells but has lost its only owner stays, so that the importer points it out. continued: the next row continues this one.
 func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
-	gone := erased[subject].Text == "" && row.Cells[subject].Text != "" || !slices.ContainsFunc(erased, isOwn)
+	gone := erased[subject].Text == "" && row.Cells[subject].Text != "" || !slices.ContainsFunc(erased, hasOwnValue)
 	ownsShared := false
 	for i, c := range f.spec.Columns {
-		ownsShared = ownsShared || c.Shared && isOwn(erased[i])
+		ownsShared = ownsShared || c.Shared && hasOwnValue(erased[i])
 	}
 	if gone && (continued || !ownsShared) {
 		row.LeaveOut("划了删除线")

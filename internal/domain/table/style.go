@@ -29,7 +29,7 @@ func (b *workbook) readStyles(name string) error {
 		switch {
 		case !ok:
 		case isWithin(open, "numFmts", "numFmt"):
-			own[intAttribute(start, "numFmtId")] = styleOf(attribute(start, "formatCode"))
+			own[intAttribute(start, "numFmtId")] = parseNumberFormat(attribute(start, "formatCode"))
 		case isWithin(open, "fonts", "font"):
 			struck = append(struck, false)
 		case isWithin(open, "fonts", "font", "strike"):
@@ -73,7 +73,7 @@ var (
 )
 
 // parseNumberFormat returns how a spreadsheet number format, such as yyyy-mm or 0000, changes the displayed value.
-func styleOf(format string) style {
+func parseNumberFormat(format string) style {
 	if slices.Contains([]string{"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency"}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
 	}

@@ -46,7 +46,7 @@ func TestNumberFormats(t *testing.T) {
 		`0\.0,"万"`: number, `0!.0000"万元"`: number, `0"."0000"万"`: number, `0"万"0000`: number, `0.0,"万"`: number,
 		`yyyy"年"m"月";@`: month, `[$-409]mmm\-yy`: month, `YYYY.MM`: month, `yyyy/m/d`: day, `m"月"d"日"`: day, `h:mm`: day,
 	} {
-		assert.Equal(t, want, styleOf(format).numberCell("3", true), format)
+		assert.Equal(t, want, parseNumberFormat(format).numberCell("3", true), format)
 	}
 }
 

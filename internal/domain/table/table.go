@@ -65,7 +65,7 @@ func Read(name string, content []byte, spec Spec, answers map[string]string) (*T
 		return nil, err
 	}
 	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Notes: notes, Interview: Interview{Answers: answers}}
-	if err := (&finder{Table: t, names: spec.names(), mentions: map[string]string{}}).findTable(sheets); err != nil {
+	if err := (&finder{Table: t, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets); err != nil {
 		return nil, err
 	}
 	t.cleanAndCheckRows()
@@ -95,7 +95,7 @@ func CheckTypedRow(spec Spec, texts []string) *Table {
 // down, and validates names, words and identity numbers.
 func (t *Table) cleanAndCheckRows() {
 	t.Rows = slices.Clone(t.all)
-	for _, step := range []func(){t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkDocuments, t.Compact} {
+	for _, step := range []func(){t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkIdentityNumbers, t.Compact} {
 		step()
 	}
 }

@@ -86,7 +86,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 		return nil, nil, err
 	}
 	if name := b.findPart(related, "sharedStrings", partName(main, "sharedStrings.xml")); name != "" {
-		if err := b.readShared(name); err != nil {
+		if err := b.readSharedStrings(name); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -125,7 +125,7 @@ func (b *workbook) parsePart(name string, visit visitor) error {
 	}
 	defer reader.Close()
 	decoder := xml.NewDecoder(&elementLimiter{from: convertUTF16(&countingReader{from: reader, book: b})})
-	decoder.CharsetReader = declaredCharset
+	decoder.CharsetReader = decodeDeclaredCharset
 	return walkXML(decoder, visit)
 }
 
@@ -217,7 +217,7 @@ func partName(source, reference string) string {
 	return path.Clean(reference)[1:]
 }
 
-func (b *workbook) readShared(name string) error {
+func (b *workbook) readSharedStrings(name string) error {
 	var runs runReader
 	return b.parsePart(name, func(open []string, token xml.Token) error {
 		runs.visit(open, token)

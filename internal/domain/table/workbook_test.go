@@ -50,7 +50,7 @@ func readAll(content []byte, limits Limits) (*workbook, map[int][]Cell, error) {
 	}
 	sheets, _, err := book.read()
 	if err != nil {
-		return book, nil, book.spec.decodingRefusal(err)
+		return book, nil, book.spec.explainDecodingError(err)
 	}
 	rows := map[int][]Cell{}
 	for _, l := range sheets[0].rows {

@@ -92,8 +92,8 @@ type failingReader struct{ err error }
 
 func (r failingReader) Read([]byte) (int, error) { return 0, r.err }
 
-// declaredCharset converts from the encoding that an XML declaration names. UTF-16 has been converted already, or is declared wrongly.
-func declaredCharset(label string, from io.Reader) (io.Reader, error) {
+// decodeDeclaredCharset converts from the encoding that an XML declaration names. UTF-16 has been converted already, or is declared wrongly.
+func decodeDeclaredCharset(label string, from io.Reader) (io.Reader, error) {
 	encoding, err := htmlindex.Get(label)
 	if err != nil {
 		return nil, err

@@ -94,7 +94,7 @@ func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 		s.struck = isTrue(attribute(t, "StrikeThrough"))
 	case isWithin(open, "NumberFormat"):
 		struck := s.struck
-		s = styleOf(attribute(t, "Format"))
+		s = parseNumberFormat(attribute(t, "Format"))
 		s.struck = struck
 	}
 	x.styles[x.styleID] = s

@@ -43,7 +43,7 @@ func New(d Deps) (module.Module, Reads) {
 		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
-			return secret.People(scope), err
+			return secret.RollFingerprintKey(scope), err
 		},
 	}).Module()
 	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}

@@ -15,7 +15,7 @@ type copies []string
 
 const copySuffix = ".txt"
 
-func copyName(number string) string { return url.PathEscape(number) + copySuffix }
+func checkpointFileName(number string) string { return url.PathEscape(number) + copySuffix }
 
 // Numbers returns the sorted numbers of the polls that have a checkpoint file in any folder.
 func (c copies) Numbers() ([]string, error) {
@@ -28,7 +28,7 @@ func (c copies) Numbers() ([]string, error) {
 		for _, f := range files {
 			escaped, ours := strings.CutSuffix(f.Name(), copySuffix)
 			number, err := url.PathUnescape(escaped)
-			if ours && err == nil && copyName(number) == f.Name() {
+			if ours && err == nil && checkpointFileName(number) == f.Name() {
 				numbers = append(numbers, number)
 			}
 		}
@@ -41,7 +41,7 @@ func (c copies) Numbers() ([]string, error) {
 func (c copies) Read(number string) ([]string, error) {
 	var notes []string
 	for _, folder := range c {
-		text, err := os.ReadFile(filepath.Join(folder, copyName(number)))
+		text, err := os.ReadFile(filepath.Join(folder, checkpointFileName(number)))
 		switch {
 		case err == nil:
 			notes = append(notes, string(text))
@@ -56,7 +56,7 @@ func (c copies) Read(number string) ([]string, error) {
 func (c copies) Write(number, note string) error {
 	var errs []error
 	for _, folder := range c {
-		errs = append(errs, writeFileAtomically(folder, copyName(number), note))
+		errs = append(errs, writeFileAtomically(folder, checkpointFileName(number), note))
 	}
 	return errors.Join(errs...)
 }

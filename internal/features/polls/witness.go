@@ -57,7 +57,7 @@ func ParseWitnesses(setting string, senders map[notify.Channel]notify.Sender, al
 // newFolderSender returns a function that writes each checkpoint to a file of its own in folder.
 func newFolderSender(folder string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(_ context.Context, number string, c ballot.Checkpoint) error {
-		return writeFileAtomically(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(copyName(number), copySuffix), c.Size, copySuffix), c.Note)
+		return writeFileAtomically(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(checkpointFileName(number), copySuffix), c.Size, copySuffix), c.Note)
 	}
 }
 

@@ -68,7 +68,7 @@ func New(d Deps) (module.Module, Reads) {
 		return err
 	}
 	m.Jobs = []jobs.Job{
-		{Name: "supplier-messages", Title: "通知供应商", Every: notifyEvery, AtStart: true, Run: service.TellSuppliers},
+		{Name: "supplier-messages", Title: "通知供应商", Every: notifyEvery, AtStart: true, Run: service.NotifySuppliers},
 		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 	return m, Reads{s.Reader, d.Store.Reader(), safe}

@@ -32,7 +32,7 @@ func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.Con
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) })
+	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) })
 	if i < 0 {
 		return nil, nil
 	}

@@ -87,7 +87,7 @@ func (w *Writer) Add(name string, write func(io.Writer) error) error {
 	if err != nil {
 		return err
 	}
-	w.Manifest.Members[name], err = measure(func(sum io.Writer) error { return write(io.MultiWriter(to, sum)) })
+	w.Manifest.Members[name], err = measureMember(func(sum io.Writer) error { return write(io.MultiWriter(to, sum)) })
 	return err
 }
 
@@ -175,16 +175,16 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 }
 
 // measureMember calls write and returns the size and SHA-256 of the bytes that it wrote.
-func measure(write func(io.Writer) error) (Member, error) {
-	sum, size := sha256.New(), counter(0)
+func measureMember(write func(io.Writer) error) (Member, error) {
+	sum, size := sha256.New(), byteCounter(0)
 	err := write(io.MultiWriter(sum, &size))
 	return Member{Size: int64(size), SHA256: hex.EncodeToString(sum.Sum(nil))}, err
 }
 
-type counter int64
+type byteCounter int64
 
-func (c *counter) Write(p []byte) (int, error) {
-	*c += counter(len(p))
+func (c *byteCounter) Write(p []byte) (int, error) {
+	*c += byteCounter(len(p))
 	return len(p), nil
 }
 

@@ -35,7 +35,7 @@ type run struct {
 
 // CheckStartable returns an error if a row that Temporal's server needs to start is damaged. The server itself reports such
 // damage as a timeout or a panic.
-func Startable(ctx context.Context, t Tables) error {
+func CheckStartable(ctx context.Context, t Tables) error {
 	var broken error
 	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
 		UNION ALL SELECT 'cluster_metadata_info', data FROM cluster_metadata_info`, func(table, data string) {
@@ -49,7 +49,7 @@ func Startable(ctx context.Context, t Tables) error {
 // ReadEngine checks the tables with CheckStartable, and returns an Engine that knows the running workflows of a namespace.
 func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error) {
 	e := &Engine{tables: t, running: map[string]run{}}
-	if err := Startable(ctx, t); err != nil {
+	if err := CheckStartable(ctx, t); err != nil {
 		return nil, err
 	}
 	err := t.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = $1", namespace).Scan(&e.namespace)
@@ -76,8 +76,8 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	return e, rows.Err()
 }
 
-// Find reads the whole history of a running workflow, calls each with every event, and returns the workflow's input.
-func (e *Engine) Find(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
+// ReadHistory reads the whole history of a running workflow, calls each with every event, and returns the workflow's input.
+func (e *Engine) ReadHistory(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
 	r, running := e.running[workflow]
 	if !running {
 		return nil, ErrNotRunning

@@ -51,7 +51,7 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 			exec("INSERT INTO history_node VALUES (1, ?, ?, ?, ?, ?)", tree[:], n.branch[:], n.first, -n.txn, data)
 		}
 		exec(change)
-		_, err = (&Engine{tables: db, namespace: []byte{1}, running: map[string]run{"w": {1, []byte{1}}}}).Find(t.Context(), "w", func(*historypb.HistoryEvent) {})
+		_, err = (&Engine{tables: db, namespace: []byte{1}, running: map[string]run{"w": {1, []byte{1}}}}).ReadHistory(t.Context(), "w", func(*historypb.HistoryEvent) {})
 		require.Equal(t, want, err, change)
 		require.NoError(t, db.Close())
 	}
@@ -70,7 +70,7 @@ func TestStartable(t *testing.T) {
 			_, err = db.Exec("UPDATE " + table + " SET data = x'ffffffff'")
 			require.NoError(t, err)
 		}
-		require.Equal(t, table != "", IsDamage(Startable(t.Context(), db)), table)
+		require.Equal(t, table != "", IsDamage(CheckStartable(t.Context(), db)), table)
 		require.NoError(t, db.Close())
 	}
 }

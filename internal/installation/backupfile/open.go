@@ -118,7 +118,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 func (a *Archive) verify(ctx context.Context) error {
 	seen := map[string]bool{}
 	err := a.Each(ctx, func(name string, content io.Reader) error {
-		got, err := measure(func(sum io.Writer) error { _, err := io.Copy(sum, content); return err })
+		got, err := measureMember(func(sum io.Writer) error { _, err := io.Copy(sum, content); return err })
 		if err != nil {
 			return err
 		}

@@ -66,7 +66,7 @@ func (s *Scratch) Remove() {
 }
 
 // DiskSpace returns the free bytes, for an ordinary account, and the total size of the file system that holds a path.
-func Space(path string) (free, size int64, _ error) {
+func DiskSpace(path string) (free, size int64, _ error) {
 	var s syscall.Statfs_t
 	if err := syscall.Statfs(path, &s); err != nil {
 		return 0, 0, err

@@ -101,8 +101,8 @@ func copyPages(ctx context.Context, conn any, to string) error {
 	return cmp.Or(err, b.Finish()) // Finish releases the backup, so it runs after an error too
 }
 
-// Intact runs SQLite's check of every page and index, and returns its first finding as an error.
-func Intact(ctx context.Context, db *sql.DB) error {
+// CheckIntact runs SQLite's check of every page and index, and returns its first finding as an error.
+func CheckIntact(ctx context.Context, db *sql.DB) error {
 	var finding string
 	if err := db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&finding); err != nil || finding == "ok" {
 		return err
@@ -123,13 +123,13 @@ func IsDamage(err error) bool {
 }
 
 // CheckFileIntact runs SQLite's integrity check on a file that no process is writing to. It changes neither the file nor its log.
-func IntactFile(ctx context.Context, file string) error {
-	return checkFile(file, func(db *sql.DB) error { return Intact(ctx, db) })
+func CheckFileIntact(ctx context.Context, file string) error {
+	return checkFile(file, func(db *sql.DB) error { return CheckIntact(ctx, db) })
 }
 
 // CheckFileStartable runs CheckStartable on the engine's SQLite file, which no process may be writing to.
-func StartableFile(ctx context.Context, file string) error {
-	return checkFile(file, func(db *sql.DB) error { return Startable(ctx, db) })
+func CheckFileStartable(ctx context.Context, file string) error {
+	return checkFile(file, func(db *sql.DB) error { return CheckStartable(ctx, db) })
 }
 
 // checkFile opens an SQLite file read-only and calls check with it.

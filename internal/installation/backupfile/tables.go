@@ -20,7 +20,7 @@ func Count(ctx context.Context, record Tables) (c Counts, _ error) {
 }
 
 // FillFromDatabase sets the manifest's schema version, row counts and key fingerprints from the program's database.
-func (m *Manifest) Describe(ctx context.Context, record Tables) (err error) {
+func (m *Manifest) FillFromDatabase(ctx context.Context, record Tables) (err error) {
 	if err := record.QueryRowContext(ctx, "SELECT max(version_id) FROM gongzhi_schema WHERE is_applied").Scan(&m.Schema); err != nil {
 		return err
 	}

@@ -241,7 +241,7 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
 		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))
 	}
-	if days := c.KeepAudit() / (24 * time.Hour); c.RecordDays != "" && days < minAuditDays {
+	if days := c.AuditRetention() / (24 * time.Hour); c.RecordDays != "" && days < minAuditDays {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", minAuditDays))
 	}
 	_, periodsErr := c.Periods()
@@ -262,8 +262,8 @@ func (c Config) IdentityProvider() (*sso.Provider, error) {
 // minAuditDays covers any six calendar months, the retention that 网络安全法 requires of logs.
 const minAuditDays = 184
 
-// KeepAudit returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one, which Check refuses.
-func (c Config) KeepAudit() time.Duration {
+// AuditRetention returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one, which Check refuses.
+func (c Config) AuditRetention() time.Duration {
 	days, err := strconv.Atoi(c.RecordDays)
 	if err != nil || days > 36500 {
 		return 0

@@ -20,8 +20,8 @@ const (
 	FilesFolder = "files"
 )
 
-// IsNoData reports whether an entry of a data folder is lost+found or a scratch folder.
-func IsNoData(d fs.DirEntry) bool {
+// IsIgnorableEntry reports whether an entry of a data folder is lost+found or a scratch folder.
+func IsIgnorableEntry(d fs.DirEntry) bool {
 	return d.IsDir() && (d.Name() == "lost+found" || strings.HasPrefix(d.Name(), backupfile.ScratchPrefix))
 }
 
@@ -44,7 +44,7 @@ func IsInside(folder, path string) bool {
 
 // CheckBackupDir refuses a backup folder inside the folder of attachments: every later backup would contain the earlier ones,
 // and any reader of the attachments would get the keys.
-func CheckBackupPlace(blobURL, dir string) error {
+func CheckBackupDir(blobURL, dir string) error {
 	if u, err := url.Parse(blobURL); err == nil && u.Scheme == "file" && IsInside(u.Path, dir) {
 		return fmt.Errorf("备份不能放在附件目录 %s 里面，请换一个目录", u.Path)
 	}

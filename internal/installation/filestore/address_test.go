@@ -25,6 +25,6 @@ func TestAStoreAtAnAddressByNumber(t *testing.T) {
 	defer s3.Close()
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL)
 	require.NoError(t, err)
-	require.NoError(t, Try(t.Context(), bucket))
+	require.NoError(t, Probe(t.Context(), bucket))
 	require.NoError(t, bucket.Close())
 }

@@ -65,8 +65,8 @@ func needsPathStyle(endpoint string) bool {
 	return err == nil && (net.ParseIP(u.Hostname()) != nil || !strings.Contains(u.Hostname(), "."))
 }
 
-// Try writes, reads and deletes a small file, to detect a broken store before the first upload does.
-func Try(ctx context.Context, b *blob.Bucket) error {
+// Probe writes, reads and deletes a small file, to detect a broken store before the first upload does.
+func Probe(ctx context.Context, b *blob.Bucket) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	ctx, withCause := netfault.Trace(ctx)

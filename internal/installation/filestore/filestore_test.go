@@ -62,7 +62,7 @@ func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
 	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
 		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more)
 		require.NoError(t, err)
-		err = Try(t.Context(), bucket)
+		err = Probe(t.Context(), bucket)
 		require.Equal(t, works, err == nil, "%s: %v", more, err)
 		require.NoError(t, bucket.Close())
 	}

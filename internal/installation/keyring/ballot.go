@@ -51,7 +51,7 @@ func errNoBallotKey(file string) error {
 func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err == nil && keys == nil {
-		keys, publics, err = newBallotKey(ctx, k.BallotKeyFile, s)
+		keys, publics, err = createBallotKeyFile(ctx, k.BallotKeyFile, s)
 	}
 	if err != nil {
 		return ring, err
@@ -68,16 +68,16 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 	if k.BallotKey == "" {
 		return nil
 	}
-	kept, err := ReadPrints(ctx, s, BallotSetting)
+	kept, err := ReadFingerprints(ctx, s, BallotSetting)
 	if err != nil {
 		return err
 	}
-	given, err := BallotPrints(k)
+	given, err := BallotFingerprints(k)
 	if err != nil {
 		return err
 	}
-	inFile, _ := BallotPrints(Keys{BallotKeyFile: k.BallotKeyFile}) // an unreadable file offers no key
-	if !slices.ContainsFunc(kept.Lacking(given), func(i int) bool { return slices.Contains(inFile, kept[i]) }) {
+	inFile, _ := BallotFingerprints(Keys{BallotKeyFile: k.BallotKeyFile}) // an unreadable file offers no key
+	if !slices.ContainsFunc(kept.MissingIndexes(given), func(i int) bool { return slices.Contains(inFile, kept[i]) }) {
 		return nil
 	}
 	return fmt.Errorf("设置了 GONGZHI_BALLOT_KEY 就不读 %s，而这个数据库要用的表决密钥正在这个文件里，没有丢失。"+
@@ -125,15 +125,15 @@ func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	return keys, publics, nil
 }
 
-// BallotPrints returns the fingerprints of the given ballot keys.
-func BallotPrints(k Keys) ([]string, error) {
+// BallotFingerprints returns the fingerprints of the given ballot keys.
+func BallotFingerprints(k Keys) ([]string, error) {
 	_, publics, err := ReadBallotKeys(k)
 	return publics, err
 }
 
 // createBallotKeyFile generates a ballot key, writes it to a file and returns it. It refuses if the database requires an earlier key.
-func newBallotKey(ctx context.Context, file string, s Settings) (keys []seal.Key, publics []string, _ error) {
-	kept, err := ReadPrints(ctx, s, BallotSetting)
+func createBallotKeyFile(ctx context.Context, file string, s Settings) (keys []seal.Key, publics []string, _ error) {
+	kept, err := ReadFingerprints(ctx, s, BallotSetting)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -156,7 +156,7 @@ func Unlock(ctx context.Context, s *stores.Store, k Keys) (unlocked bool, _ erro
 	if err != nil {
 		return false, err
 	}
-	kept, err := ReadPrints(ctx, s, BallotSetting)
+	kept, err := ReadFingerprints(ctx, s, BallotSetting)
 	if err != nil {
 		return false, err
 	}

@@ -24,18 +24,18 @@ const givenUpPrefix = "given up "
 // Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
 type Prints []string
 
-// PrintSetting names the setting of the i-th fingerprint, from 0.
-func PrintSetting(setting string, i int) string {
+// FingerprintSetting names the setting of the i-th fingerprint, from 0.
+func FingerprintSetting(setting string, i int) string {
 	if i == 0 {
 		return setting
 	}
 	return setting + "." + strconv.Itoa(i+1)
 }
 
-// ReadPrints returns the fingerprints that are stored under a setting.
-func ReadPrints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
+// ReadFingerprints returns the fingerprints that are stored under a setting.
+func ReadFingerprints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
 	for {
-		kept, there, err := s.Setting(ctx, PrintSetting(setting, len(all)))
+		kept, there, err := s.Setting(ctx, FingerprintSetting(setting, len(all)))
 		if err != nil || !there {
 			return all, err
 		}
@@ -52,8 +52,8 @@ func isGivenUpOrRetired(kept string) bool {
 	return strings.HasPrefix(kept, givenUpPrefix) || strings.HasPrefix(kept, Retired)
 }
 
-// Lacking returns the indexes of the required fingerprints that are not among given.
-func (k Prints) Lacking(given []string) (at []int) {
+// MissingIndexes returns the indexes of the required fingerprints that are not among given.
+func (k Prints) MissingIndexes(given []string) (at []int) {
 	for i, p := range k {
 		if !isGivenUpOrRetired(p) && !slices.Contains(given, p) {
 			at = append(at, i)
@@ -66,18 +66,18 @@ func (k Prints) Lacking(given []string) (at []int) {
 // Otherwise it stores the first fingerprint, if it is new, and returns all stored ones.
 func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
 	for { // again after noting: another program may have been first
-		kept, err := ReadPrints(ctx, s, setting)
+		kept, err := ReadFingerprints(ctx, s, setting)
 		switch {
 		case err != nil:
 			return nil, err
-		case kept.Lacking(prints) != nil:
+		case kept.MissingIndexes(prints) != nil:
 			return nil, refusal
 		case kept.refuseRetired(prints) != nil:
 			return nil, kept.refuseRetired(prints)
 		case slices.Contains(kept, prints[0]):
 			return kept, nil
 		}
-		if _, err := s.InitSetting(ctx, PrintSetting(setting, len(kept)), prints[0]); err != nil {
+		if _, err := s.InitSetting(ctx, FingerprintSetting(setting, len(kept)), prints[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -90,7 +90,7 @@ func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 		return err
 	}
 	for _, kind := range Kinds() {
-		kept, err := ReadPrints(ctx, s, kind.Setting)
+		kept, err := ReadFingerprints(ctx, s, kind.Setting)
 		if err != nil {
 			return err
 		}
@@ -100,7 +100,7 @@ func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 			return err
 		case kept.refuseRetired(given) != nil:
 			return fmt.Errorf("%s：%w", kind.Title, kept.refuseRetired(given))
-		case kept.Lacking(given) == nil:
+		case kept.MissingIndexes(given) == nil:
 		case given != nil:
 			return kind.Wrong
 		case kind.Setting == BallotSetting && k.BallotKeyFile != "" && !optional:
@@ -124,10 +124,10 @@ func Kinds() []Kind {
 	return []Kind{
 		{"ballot", "表决密钥", BallotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
 			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
-			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", ErrOtherBallotKey, BallotPrints},
+			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", ErrOtherBallotKey, BallotFingerprints},
 		{"payload", "引擎密钥", PayloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
 			"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
-			ErrOtherPayloadKey, func(k Keys) ([]string, error) { return PayloadPrints(k.PayloadKey), nil }},
+			ErrOtherPayloadKey, func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil }},
 	}
 }
 
@@ -159,7 +159,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 			return "", err
 		}
 	}
-	kept, err := ReadPrints(ctx, s, kind.Setting)
+	kept, err := ReadFingerprints(ctx, s, kind.Setting)
 	if err != nil {
 		return "", err
 	}
@@ -167,7 +167,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 	if err != nil {
 		return "", err
 	}
-	lost := kept.Lacking(given)
+	lost := kept.MissingIndexes(given)
 	if lost == nil {
 		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.Title)
 	}
@@ -176,7 +176,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 			len(kept.Required()), kind.Title, len(lost), kind.Loss)
 	}
 	for _, i := range lost { // the audit entry first: no key is given up without one
-		entry := record.AuditEntry{Kind: record.AuditOperation, What: "放弃丢失的密钥", Thing: PrintSetting(kind.Setting, i), Name: kind.Title,
+		entry := record.AuditEntry{Kind: record.AuditOperation, What: "放弃丢失的密钥", Thing: FingerprintSetting(kind.Setting, i), Name: kind.Title,
 			Changes: []record.AuditChange{{Name: "指纹", Before: kept[i], After: "已放弃"}}}
 		if err := s.WriteAudit(ctx, entry); err != nil {
 			return "", err

@@ -29,7 +29,7 @@ var (
 // stored yet, the key must decrypt the payload that input returns from an open case (nil: there is none): otherwise a program
 // that starts first with a wrong key would lock out the others.
 func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(context.Context) (*commonpb.Payload, error)) error {
-	kept, err := ReadPrints(ctx, s, PayloadSetting)
+	kept, err := ReadFingerprints(ctx, s, PayloadSetting)
 	if err != nil {
 		return err
 	}
@@ -46,13 +46,13 @@ func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(con
 		}
 	}
 	if key != "" {
-		_, err = checkAndRegisterKeys(ctx, PayloadSetting, PayloadPrints(key), s, ErrOtherPayloadKey)
+		_, err = checkAndRegisterKeys(ctx, PayloadSetting, PayloadFingerprints(key), s, ErrOtherPayloadKey)
 	}
 	return err
 }
 
 // PayloadFingerprints returns the fingerprints of comma-separated payload keys.
-func PayloadPrints(keys string) (prints []string) {
+func PayloadFingerprints(keys string) (prints []string) {
 	for one := range strings.FieldsFuncSeq(keys, func(r rune) bool { return r == ',' }) {
 		prints = append(prints, Fingerprint(one))
 	}

@@ -130,7 +130,7 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 // checkKeys compares the configured ballot and payload keys with the fingerprints in s, and adds an error for each that is wrong.
 func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
-		kept, err := keyring.ReadPrints(ctx, s, kind.Setting)
+		kept, err := keyring.ReadFingerprints(ctx, s, kind.Setting)
 		given, unreadable := kind.Given(c.cfg.Keys())
 		setting := "GONGZHI_" + strings.ToUpper(kind.Name) + "_KEY"
 		switch err = errors.Join(err, unreadable); {
@@ -138,16 +138,16 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 			c.addError("%s读不出来：%w", kind.Title, err)
 		case len(kept.Required()) == 0:
 			c.printf("%s：这份数据不需要", kind.Title)
-		case kept.Lacking(given) == nil:
+		case kept.MissingIndexes(given) == nil:
 			c.printf("%s：与数据库记下的指纹相符", kind.Title)
-		case given != nil && kind.Setting == keyring.BallotSetting && kept.Lacking(c.keyFilePrints()) == nil:
+		case given != nil && kind.Setting == keyring.BallotSetting && kept.MissingIndexes(c.keyFileFingerprints()) == nil:
 			c.keyErrors++
 			c.addError("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
 				kind.Title, setting, datadir.KeyFile)
 		case given != nil:
 			c.keyErrors++
 			c.addError("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
-				kind.Title, len(kept.Required()), len(kept.Lacking(given)), setting)
+				kind.Title, len(kept.Required()), len(kept.MissingIndexes(given)), setting)
 		case c.keysOptional:
 			c.printf("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
 		default:
@@ -157,9 +157,9 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	}
 }
 
-// keyFilePrints returns the fingerprints of the backup's own key file, whatever the settings say.
-func (c *backupCheck) keyFilePrints() []string {
-	own, _ := keyring.BallotPrints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
+// keyFileFingerprints returns the fingerprints of the backup's own key file, whatever the settings say.
+func (c *backupCheck) keyFileFingerprints() []string {
+	own, _ := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
 	return own
 }
 
@@ -213,7 +213,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 	e, err := backupfile.ReadEngine(ctx, tables, c.cfg.TemporalNamespace)
 	for i := 0; i < len(open) && err == nil; i++ {
 		reached, decoded := int64(0), true
-		input, reading := e.Find(ctx, procedure.WorkflowID(open[i]), func(event *historypb.HistoryEvent) {
+		input, reading := e.ReadHistory(ctx, procedure.WorkflowID(open[i]), func(event *historypb.HistoryEvent) {
 			seq, err := engine.LastSeq(data, event)
 			reached, decoded = max(reached, seq), decoded && err == nil
 		})

@@ -58,7 +58,7 @@ func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config,
 
 // WriteCluster writes the databases and attachments of a running cluster into the backup file to, and checks the dumped snapshots.
 // recordOnly leaves out the engine's databases. If the check passes, it stores the time of the backup in the database.
-func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
+func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
 	if recordOnly {
 		cfg.TemporalDatabaseURL, cfg.TemporalVisibilityURL = "", ""
 	} else if cfg.TemporalDatabaseURL == "" {
@@ -72,7 +72,7 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 		return err
 	}
 	defer bucket.Close()
-	if err := datadir.CheckBackupPlace(cfg.BlobURL, filepath.Dir(to)); err != nil {
+	if err := datadir.CheckBackupDir(cfg.BlobURL, filepath.Dir(to)); err != nil {
 		return errNotWritten(ctx, err)
 	}
 	var moment dump.Moment
@@ -88,7 +88,7 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	c.printManifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
 		c.checkAttachments(ctx, record, m)
-		c.checkKeys(ctx, manifestPrints(m.Keys))
+		c.checkKeys(ctx, manifestFingerprints(m.Keys))
 		if recordOnly {
 			c.reportRecordOnly(ctx, record)
 			return nil
@@ -111,9 +111,9 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 }
 
 // manifestFingerprints is a keyring.SettingReader over the key fingerprints in a manifest.
-type manifestPrints map[string]string
+type manifestFingerprints map[string]string
 
-func (k manifestPrints) Setting(_ context.Context, name string) (string, bool, error) {
+func (k manifestFingerprints) Setting(_ context.Context, name string) (string, bool, error) {
 	value, there := k[name]
 	return value, there, nil
 }
@@ -178,7 +178,7 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
 		return err
 	}
-	if err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.Describe(ctx, record) }); err != nil {
+	if err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.FillFromDatabase(ctx, record) }); err != nil {
 		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
 	}
 	for i, file := range files {
@@ -251,7 +251,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover"}
 	if err == nil {
 		c.printManifest(a.Manifest)
-		err = c.checkCluster(ctx, a.Manifest, into[engineDump])
+		err = c.prepareAndCheckCluster(ctx, a.Manifest, into[engineDump])
 	}
 	if err != nil {
 		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
@@ -295,14 +295,14 @@ func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a
 
 // prepareAndCheckCluster migrates the restored database, records the restore in it, and checks it. engineAt is the URL of the
 // engine's restored database, which is checked too, or "".
-func (c *backupCheck) checkCluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
+func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
 	record, err := sql.Open("pgx", c.cfg.DatabaseURL)
 	if err != nil {
 		return err
 	}
 	defer record.Close()
 	c.checkCounts(ctx, record, m)
-	err = c.withStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
+	err = c.migrateAndCheckStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
 		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL); err != nil {
 			c.addError("记录和附件：%w", err)

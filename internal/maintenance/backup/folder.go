@@ -50,7 +50,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	if err := f.Config.Backup.CheckPassphrase(); err != nil {
 		return err
 	}
-	if err := datadir.CheckBackupPlace(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
+	if err := datadir.CheckBackupDir(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
 		return errNotWritten(ctx, err)
 	}
 	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
@@ -106,7 +106,7 @@ func checkFreeSpace(dir string, files []string) error {
 			}
 		}
 	}
-	if free, _, err := backupfile.Space(dir); err == nil && free < need {
+	if free, _, err := backupfile.DiskSpace(dir); err == nil && free < need {
 		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB", dir, need>>20, free>>20)
 	}
 	return nil
@@ -121,7 +121,7 @@ func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage st
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(w.Manifest.Describe(ctx, record), record.Close()); err != nil {
+	if err := errors.Join(w.Manifest.FillFromDatabase(ctx, record), record.Close()); err != nil {
 		return fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
 	}
 	key, err := os.ReadFile(filepath.Join(f.Dir, datadir.KeyFile))
@@ -146,7 +146,7 @@ func (f Folder) addFiles(ctx context.Context, w *backupfile.Writer) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
-		case d != nil && datadir.IsNoData(d):
+		case d != nil && datadir.IsIgnorableEntry(d):
 			return fs.SkipDir
 		case err != nil || d.IsDir() || w.Has(name) || isTransient(d.Name()):
 			return err
@@ -175,7 +175,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	if exists {
 		if entries, err := os.ReadDir(f.Dir); err != nil {
 			return fmt.Errorf("%s 已经存在，但不是读得了的目录：%w", f.Dir, errors.Unwrap(err))
-		} else if entries = slices.DeleteFunc(entries, datadir.IsNoData); len(entries) > 0 {
+		} else if entries = slices.DeleteFunc(entries, datadir.IsIgnorableEntry); len(entries) > 0 {
 			return fmt.Errorf("%s 已经存在，里面有 %s。恢复不覆盖任何东西：请先把里面的东西移走，或者换一个目录", f.Dir, entries[0].Name())
 		}
 	}
@@ -266,7 +266,7 @@ func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile
 	c.printf("%s：通过 SQLite 的完整性检查", datadir.RecordFile)
 	c.checkCounts(ctx, record, m)
 	address := "sqlite:" + filepath.Join(dir, datadir.RecordFile)
-	if err := c.withStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
+	if err := c.migrateAndCheckStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
 		c.addError("%s 打不开：%w", datadir.RecordFile, err)
 	}
 	if m != nil && m.RecordOnly {
@@ -284,7 +284,7 @@ func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile
 }
 
 // migrateAndCheckStore migrates and opens the database at address, calls verify with it, and checks the keys and poll ledgers.
-func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*stores.Store)) error {
+func (c *backupCheck) migrateAndCheckStore(ctx context.Context, address string, verify func(*stores.Store)) error {
 	if err := store.Migrate(ctx, address); err != nil {
 		return err
 	}
@@ -308,7 +308,7 @@ func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := backupfile.Intact(ctx, db); err != nil {
+	if err := backupfile.CheckIntact(ctx, db); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	return db, nil

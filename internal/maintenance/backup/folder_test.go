@@ -35,7 +35,7 @@ func TestBackup_NamesTheSetting(t *testing.T) {
 	t.Parallel()
 	empty, file := pgtest.Schema(t), filepath.Join(t.TempDir(), "b.zip")
 	cfg := config.Config{DatabaseURL: empty, TemporalDatabaseURL: empty, BlobURL: t.TempDir()}
-	require.Regexp(t, "GONGZHI_BLOB_URL：开头要有", Cluster(t.Context(), io.Discard, cfg, file, false))
+	require.Regexp(t, "GONGZHI_BLOB_URL：开头要有", WriteCluster(t.Context(), io.Discard, cfg, file, false))
 	cfg.BlobURL = "file://" + cfg.BlobURL
-	require.Regexp(t, `没有该有的表\n.*GONGZHI_TEMPORAL_DATABASE_URL`, Cluster(t.Context(), io.Discard, cfg, file, false))
+	require.Regexp(t, `没有该有的表\n.*GONGZHI_TEMPORAL_DATABASE_URL`, WriteCluster(t.Context(), io.Discard, cfg, file, false))
 }

@@ -133,7 +133,7 @@ const mayWrite = 2
 
 // CheckWritableFolder returns an error unless files can be created in a folder. It creates none, since another program may take
 // whatever appears there. If made is set, the program creates a missing folder itself, so the nearest existing parent is checked.
-func WritableFolder(dir string, made bool) error {
+func CheckWritableFolder(dir string, made bool) error {
 	for {
 		err := syscall.Access(strings.TrimSuffix(dir, "/")+"/.", mayWrite)
 		if err == nil {
@@ -146,11 +146,11 @@ func WritableFolder(dir string, made bool) error {
 	}
 }
 
-// WritableFile returns an error unless a file can be appended to, or created.
-func WritableFile(name string) error {
+// CheckWritableFile returns an error unless a file can be appended to, or created.
+func CheckWritableFile(name string) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_APPEND|syscall.O_NONBLOCK, 0)
 	if errors.Is(err, fs.ErrNotExist) {
-		return WritableFolder(filepath.Dir(name), false)
+		return CheckWritableFolder(filepath.Dir(name), false)
 	}
 	if err != nil {
 		return err

@@ -86,7 +86,7 @@ func (d Diagnosis) secrets() []string {
 	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.SMS.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey,
 		os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
 	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
-		_, secrets, _ := Address(address)
+		_, secrets, _ := SplitURLSecrets(address)
 		all = append(all, secrets...)
 	}
 	return append(all, strings.Split(c.BallotKey+","+c.PayloadKey, ",")...)
@@ -112,7 +112,7 @@ func (e *examination) dataChecks() []Check {
 
 // newURLCheck returns the check of the service at a URL. It does not try a URL whose password cannot be isolated: errors would print it.
 func newURLCheck(name, address, setting string, run func(context.Context) Finding) Check {
-	public, _, ok := Address(address)
+	public, _, ok := SplitURLSecrets(address)
 	switch {
 	case strings.HasPrefix(address, "sqlite:"):
 		public = address
@@ -135,7 +135,7 @@ func ExplainAddress(c config.Config, err error, setting, address string) error {
 		return nil
 	}
 	f := Explain(err, setting)
-	if _, _, ok := Address(address); !ok {
+	if _, _, ok := SplitURLSecrets(address); !ok {
 		f = malformedAddress(setting)
 	}
 	return errors.New(f.Describe(Diagnosis{Config: c}.secrets()))
@@ -161,14 +161,14 @@ func (e *examination) checkFolder(context.Context) Finding {
 	if err != nil {
 		return Explain(err, "--data")
 	}
-	if err := WritableFolder(e.Folder, false); err != nil {
+	if err := CheckWritableFolder(e.Folder, false); err != nil {
 		return Explain(err, "--data")
 	}
 	if err := datadir.CheckNotMoved(e.Folder); err != nil {
 		return Findingf(Failed, "%v", err)
 	}
 	owner := ownerOf(e.Folder)
-	for _, entry := range slices.DeleteFunc(entries, datadir.IsNoData) {
+	for _, entry := range slices.DeleteFunc(entries, datadir.IsIgnorableEntry) {
 		if o := ownerOf(filepath.Join(e.Folder, entry.Name())); owner > 0 && o >= 0 && o != owner {
 			return Finding{Level: Failed, Text: entry.Name() + " 不属于目录的所有者，服务可能打不开", Advice: "用 chown -R 把整个目录交给运行程序的账号"}
 		}
@@ -220,8 +220,8 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	if err != nil {
 		return Findingf(Skipped, "指纹在数据库里，先要打得开数据库")
 	}
-	ballot, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
-	payload, err2 := keyring.ReadPrints(ctx, s, keyring.PayloadSetting)
+	ballot, err := keyring.ReadFingerprints(ctx, s, keyring.BallotSetting)
+	payload, err2 := keyring.ReadFingerprints(ctx, s, keyring.PayloadSetting)
 	if err := errors.Join(err, err2); err != nil {
 		return Explain(err, e.settingName("GONGZHI_DATABASE_URL"))
 	}
@@ -230,7 +230,7 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	switch key := e.Config.PayloadKey; {
 	case key == "" && len(payload.Required()) > 0:
 		payloadErr = keyring.ErrNoPayloadKey
-	case payload.Lacking(keyring.PayloadPrints(key)) != nil:
+	case payload.MissingIndexes(keyring.PayloadFingerprints(key)) != nil:
 		payloadErr = keyring.ErrOtherPayloadKey
 	}
 	err = keyring.Check(ctx, ballotOnly.Keys(), s, false)

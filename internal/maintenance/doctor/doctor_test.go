@@ -36,13 +36,13 @@ func FuzzAddress(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, part string) { // of a password that nobody has escaped
-		public, _, _ := Address("postgres://u:" + part + "SECRET@db/name?sslmode=require")
+		public, _, _ := SplitURLSecrets("postgres://u:" + part + "SECRET@db/name?sslmode=require")
 		require.NotContains(t, public, "SECRET")
 	})
 }
 
 func TestAddress(t *testing.T) {
-	public, secrets, ok := Address("postgres://u:a%2Fb@db:5432/name?password=c@d")
+	public, secrets, ok := SplitURLSecrets("postgres://u:a%2Fb@db:5432/name?password=c@d")
 	require.True(t, ok)
 	require.Equal(t, "postgres://db:5432/name", public)
 	require.Subset(t, secrets, []string{"a/b", "c@d"})
@@ -51,13 +51,13 @@ func TestAddress(t *testing.T) {
 func TestPathsAreLeftAsTheyAre(t *testing.T) {
 	dir := t.TempDir()
 	missing, file := filepath.Join(dir, "a", "b"), filepath.Join(dir, "file")
-	require.NoError(t, errors.Join(WritableFolder(dir, false), WritableFolder(missing, true), WritableFile(file)))
+	require.NoError(t, errors.Join(CheckWritableFolder(dir, false), CheckWritableFolder(missing, true), CheckWritableFile(file)))
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Empty(t, left)
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
-	require.Equal(t, "不存在", Explain(WritableFolder(missing, false), "").Text)
-	require.Equal(t, "不存在", Explain(WritableFile(missing), "").Text)
-	require.Equal(t, "不是目录", Explain(WritableFolder(file, true), "").Text)
-	require.Equal(t, "是目录，不是文件", Explain(WritableFile(dir), "").Text)
+	require.Equal(t, "不存在", Explain(CheckWritableFolder(missing, false), "").Text)
+	require.Equal(t, "不存在", Explain(CheckWritableFile(missing), "").Text)
+	require.Equal(t, "不是目录", Explain(CheckWritableFolder(file, true), "").Text)
+	require.Equal(t, "是目录，不是文件", Explain(CheckWritableFile(dir), "").Text)
 }

@@ -22,9 +22,9 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 	var intact []string
 	for _, name := range []string{datadir.RecordFile, datadir.EngineFile} { // a damaged record comes first: nothing can be rebuilt from it
 		file := filepath.Join(e.Folder, name)
-		err := backupfile.IntactFile(ctx, file)
+		err := backupfile.CheckFileIntact(ctx, file)
 		if name == datadir.EngineFile && err == nil {
-			if rows := backupfile.StartableFile(ctx, file); backupfile.IsDamage(rows) {
+			if rows := backupfile.CheckFileStartable(ctx, file); backupfile.IsDamage(rows) {
 				err = rows
 			}
 		}

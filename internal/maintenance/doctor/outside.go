@@ -52,17 +52,17 @@ func (e *examination) outsideChecks() (checks []Check) {
 			}})
 		}
 	}
-	path("短信目录", c.SMSDir, "GONGZHI_SMS_DIR", func() error { return WritableFolder(c.SMSDir, false) })
+	path("短信目录", c.SMSDir, "GONGZHI_SMS_DIR", func() error { return CheckWritableFolder(c.SMSDir, false) })
 	if c.SMSDir == "" {
-		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return WritableFile(c.SMSFile) })
+		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(c.SMSFile) })
 	}
-	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return WritableFolder(c.CheckpointDir, true) })
+	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return CheckWritableFolder(c.CheckpointDir, true) })
 	path("备份目录", c.Backup.Dir, "GONGZHI_BACKUP_DIR", func() error {
-		return errors.Join(datadir.CheckBackupPlace(c.BlobURL, c.Backup.Dir), WritableFolder(c.Backup.Dir, true))
+		return errors.Join(datadir.CheckBackupDir(c.BlobURL, c.Backup.Dir), CheckWritableFolder(c.Backup.Dir, true))
 	})
 	for witness := range strings.SplitSeq(c.Witnesses, ",") {
 		if dir := strings.TrimSpace(witness); filepath.IsAbs(dir) {
-			path("见证目录", dir, "GONGZHI_WITNESSES", func() error { return WritableFolder(dir, true) })
+			path("见证目录", dir, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(dir, true) })
 		}
 	}
 	for _, d := range [][2]string{{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL}, {"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}} {

@@ -40,9 +40,9 @@ func redactError(err error, secrets []string) string {
 	return string(line)
 }
 
-// Address splits a URL into what may be printed and its secrets. It is not ok if the two cannot be told apart, as with a password that has
+// SplitURLSecrets splits a URL into what may be printed and its secrets. It is not ok if the two cannot be told apart, as with a password that has
 // an unescaped / or # in it: then neither the URL nor an error about it may be printed.
-func Address(text string) (public string, secrets []string, ok bool) {
+func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	u, err := url.Parse(text)
 	if err != nil || u.Opaque != "" || u.Scheme == "" {
 		return "", nil, false

@@ -15,7 +15,7 @@ import (
 
 // checkSplitPurchases looks for purchases that a unit has split to stay below the purchase limit. It returns the findings by the
 // number of the case or contract.
-func (r *resultReader) checkBuyer(ctx context.Context, unit record.Unit) (map[string]resultcheck.Finding, error) {
+func (r *resultReader) checkSplitPurchases(ctx context.Context, unit record.Unit) (map[string]resultcheck.Finding, error) {
 	bought, err := catalog.ListOwnPurchases(ctx, r.reads, procedure.Filer{Actor: procedure.Actor{Unit: unit.Code}, District: unit.District})
 	if err != nil {
 		return nil, err

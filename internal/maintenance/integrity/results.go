@@ -69,7 +69,7 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 		if unit.Level != procedure.Street { // only streets buy
 			continue
 		}
-		found, err := r.checkBuyer(ctx, unit)
+		found, err := r.checkSplitPurchases(ctx, unit)
 		noteFailure(unit.Name+"采购", err)
 		for _, number := range slices.Sorted(maps.Keys(found)) {
 			name(number, found[number])

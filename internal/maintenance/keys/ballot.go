@@ -38,7 +38,7 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	}
 	for at, one := range r.kept { // before the key that wraps them is retired itself
 		if public, _, is := keyring.ParseRetired(one); is && !r.dry && slices.Contains(publics, public) {
-			if err := r.store.SaveSetting(ctx, keyring.PrintSetting(keyring.BallotSetting, at), mark(at)); err != nil {
+			if err := r.store.SaveSetting(ctx, keyring.FingerprintSetting(keyring.BallotSetting, at), mark(at)); err != nil {
 				return err
 			}
 		}
@@ -120,7 +120,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 			return err
 		}
 	}
-	if err := r.store.WipeReplaced(ctx); err != nil {
+	if err := r.store.ScheduleWipe(ctx); err != nil {
 		return err
 	}
 	r.printf("已重新加密 %d 项。", done)

@@ -61,7 +61,7 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	if r.given, err = r.kind.Given(r.cfg.Keys()); err != nil {
 		return err
 	}
-	if r.kept, err = keyring.ReadPrints(ctx, r.store, r.kind.Setting); err != nil {
+	if r.kept, err = keyring.ReadFingerprints(ctx, r.store, r.kind.Setting); err != nil {
 		return err
 	}
 	required := r.kept.Required()
@@ -70,7 +70,7 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 		return fmt.Errorf("这个数据库还没有用过%s，没有要停用的", r.kind.Title)
 	case len(r.given) == 0:
 		return fmt.Errorf("没有设置 %s。请写上新的和旧的密钥再执行，新的在前", r.kind.Variable)
-	case r.kept.Lacking(r.given) != nil:
+	case r.kept.MissingIndexes(r.given) != nil:
 		return r.kind.Wrong
 	case !slices.Contains(required, r.given[0]):
 		return fmt.Errorf("还没有程序用写在最前面的%s启动过。请先用「新,旧」重启所有程序，再执行这条命令", r.kind.Title)
@@ -119,7 +119,7 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 			r.printf("%s可以停用：没有在办的办件要用它。", name)
 			continue
 		}
-		setting := keyring.PrintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
+		setting := keyring.FingerprintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
 		if err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"}); err != nil {
 			return err
 		}

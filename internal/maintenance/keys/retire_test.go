@@ -102,7 +102,7 @@ func TestRetiringBallotKeys(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, start("c"))
 	require.Equal(t, first, secretOf(filed.Case))
-	kept, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
+	kept, err := keyring.ReadFingerprints(ctx, s, keyring.BallotSetting)
 	require.NoError(t, err)
 	keys, publics, err := keyring.ParseBallotKeys(keysNamed("b"))
 	require.NoError(t, err)
@@ -137,7 +137,7 @@ func (f fakeHistories) EachPayload(_ context.Context, id string, visit func(*com
 
 func TestWhoNeedsAPayloadKey(t *testing.T) {
 	t.Parallel()
-	r := &retirement{cfg: config.Config{PayloadKey: keysNamed("cba")}, out: io.Discard, kept: keyring.PayloadPrints(keysNamed("abc")), former: []int{0, 1}}
+	r := &retirement{cfg: config.Config{PayloadKey: keysNamed("cba")}, out: io.Discard, kept: keyring.PayloadFingerprints(keysNamed("abc")), former: []int{0, 1}}
 	needs, names := map[int][]keyNeed{}, map[int][]string{}
 	h := fakeHistories{"case:new": "c", "case:unlisted": "cac", "batch": "b"}
 	require.NoError(t, r.addWorkflowNeeds(t.Context(), h, []string{"case:new", "case:unlisted", "case:lost"}, needs))

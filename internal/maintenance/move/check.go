@@ -62,12 +62,12 @@ func (m *move) errBallotKey(cause string) error {
 
 // checkKeys refuses keys that are not the folder's, and stores the fingerprints of the cluster's keys in s.
 func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
-	kept, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
+	kept, err := keyring.ReadFingerprints(ctx, s, keyring.BallotSetting)
 	if err != nil {
 		return err
 	}
 	if len(kept) == 0 { // early releases noted no fingerprint before the first vote
-		own, err := keyring.BallotPrints(keyring.Keys{BallotKeyFile: m.keyFile()})
+		own, err := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: m.keyFile()})
 		if err == nil && own != nil {
 			_, err = s.InitSetting(ctx, keyring.BallotSetting, own[0])
 		}
@@ -88,7 +88,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 }
 
 // checkDemoFlag refuses demo or training data, whose cases have virtual time, without --demo, and real data with it.
-func (m *move) checkClock(ctx context.Context, s *stores.Store) error {
+func (m *move) checkDemoFlag(ctx context.Context, s *stores.Store) error {
 	_, demo, err := s.Setting(ctx, config.DemoClockSetting)
 	switch {
 	case err != nil:

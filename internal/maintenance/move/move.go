@@ -74,7 +74,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	if err := m.checkSettings(); err != nil {
 		return err
 	}
-	copied, err := m.isCopied(ctx)
+	copied, err := m.isCopiedByThisMove(ctx)
 	switch {
 	case err != nil:
 		return err
@@ -100,7 +100,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	defer work.Remove()
 	if copied {
 		m.printf("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
-	} else if err := m.copyToCluster(ctx, work.Dir); err != nil {
+	} else if err := m.checkAndCopyToCluster(ctx, work.Dir); err != nil {
 		return fmt.Errorf("没有搬迁：%w", err)
 	}
 	if m.DryRun {
@@ -127,7 +127,7 @@ func (m *move) target() string {
 }
 
 // isCopiedByThisMove reports whether the cluster's database was filled by the move that the folder's mark names.
-func (m *move) isCopied(ctx context.Context) (bool, error) {
+func (m *move) isCopiedByThisMove(ctx context.Context) (bool, error) {
 	if m.mark.ID == "" {
 		return false, nil
 	}
@@ -151,17 +151,17 @@ type source struct {
 // checkAndCopyToCluster checks both sides and, in a dry run, only reports what it would copy. Otherwise it copies files,
 // checkpoints and tables, in this order: a row must not name what is not there. Just before the tables are committed it writes
 // the mark that stops the old folder from starting.
-func (m *move) copyToCluster(ctx context.Context, work string) error {
+func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err
 	}
-	if err := doctor.WritableFolder(m.cfg.CheckpointDir, true); m.cfg.CheckpointDir != "" && err != nil {
+	if err := doctor.CheckWritableFolder(m.cfg.CheckpointDir, true); m.cfg.CheckpointDir != "" && err != nil {
 		return fmt.Errorf("GONGZHI_CHECKPOINT_DIR 指的地方不能存放检查点：%w", err)
 	}
 	bucket, err := filestore.Open(ctx, m.cfg.BlobURL)
 	if err == nil {
 		defer bucket.Close()
-		err = filestore.Try(ctx, bucket)
+		err = filestore.Probe(ctx, bucket)
 	}
 	if err != nil {
 		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", doctor.ExplainAddress(m.cfg, err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
@@ -233,7 +233,7 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	if from.store, err = m.OpenStore(ctx, cfg); err != nil {
 		return from, err
 	}
-	if err := m.checkClock(ctx, from.store); err != nil {
+	if err := m.checkDemoFlag(ctx, from.store); err != nil {
 		return from, err
 	}
 	if err := m.checkKeys(ctx, from.store); err != nil {

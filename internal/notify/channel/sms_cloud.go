@@ -145,7 +145,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		}
 		errs[i] = rest
 		if rest == nil {
-			errs[i], rest = s.send(context.WithoutCancel(ctx), p)
+			errs[i], rest = s.sendOne(context.WithoutCancel(ctx), p)
 		}
 	}
 	return errs
@@ -156,7 +156,7 @@ var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
 // sendOne sends one SMS, and returns its error as own. If the rest of the batch is not to be tried, rest is the error for those
 // parcels.
-func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) {
+func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {
 		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil

@@ -38,8 +38,10 @@ func (d *Deriver) Derive(purpose string, parts ...string) []byte {
 	return d.mac.Sum(d.text[:0])
 }
 
-// People returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so rolls cannot be joined.
-func (k Key) People(scope string) [32]byte { return [32]byte(k.Deriver().Derive("people", scope)) }
+// RollFingerprintKey returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so rolls cannot be joined.
+func (k Key) RollFingerprintKey(scope string) [32]byte {
+	return [32]byte(k.Deriver().Derive("people", scope))
+}
 
 // Signer returns the signer of checkpoints and archives under a name. The installation has one key pair; the name is signed too.
 func (k Key) Signer(origin string) (note.Signer, error) {

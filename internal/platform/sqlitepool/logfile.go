@@ -56,7 +56,7 @@ func (f *logFile) reopenIfReplaced() error {
 // sync syncs the open log. It also fails if the file now at that path cannot be opened: a restart would not find the commits. An absent
 // log is no error: SQLite has removed it, see reopenIfReplaced.
 func (f *logFile) sync() error {
-	if err := f.syncHeld(); err != nil {
+	if err := f.syncOpenFile(); err != nil {
 		return err
 	}
 	if err := f.reopenIfReplaced(); !errors.Is(err, os.ErrNotExist) {
@@ -65,7 +65,7 @@ func (f *logFile) sync() error {
 	return nil
 }
 
-func (f *logFile) syncHeld() error {
+func (f *logFile) syncOpenFile() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.open == nil {

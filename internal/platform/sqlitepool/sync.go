@@ -27,7 +27,7 @@ func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (
 		if err := s.on.stopSyncing(); err != nil {
 			return nil, err
 		}
-		defer s.on.syncAgain()
+		defer s.on.resumeSyncing()
 	}
 	return s.prepared.ExecContext(ctx, args)
 }
@@ -42,7 +42,7 @@ func (k *cachingConn) BeginTx(ctx context.Context, o driver.TxOptions) (driver.T
 	}
 	tx, err := k.connection.BeginTx(ctx, o)
 	if err != nil {
-		k.syncAgain()
+		k.resumeSyncing()
 		return nil, err
 	}
 	return unsyncedTx{tx, k}, nil
@@ -54,12 +54,12 @@ type unsyncedTx struct {
 }
 
 func (t unsyncedTx) Commit() error {
-	defer t.on.syncAgain()
+	defer t.on.resumeSyncing()
 	return t.Tx.Commit()
 }
 
 func (t unsyncedTx) Rollback() error {
-	defer t.on.syncAgain()
+	defer t.on.resumeSyncing()
 	return t.Tx.Rollback()
 }
 
@@ -80,7 +80,7 @@ func (k *cachingConn) stopSyncing() error {
 }
 
 // resumeSyncing turns fsync at commit back on. If that fails, it marks the connection to be dropped.
-func (k *cachingConn) syncAgain() {
+func (k *cachingConn) resumeSyncing() {
 	if _, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); err != nil {
 		k.unsafe = true
 	}

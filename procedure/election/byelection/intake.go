@@ -61,7 +61,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Stage == "" {
 		return i.checkFiling(ctx, check, form, against, who, now)
 	}
-	reviewed, err := form.Review(ctx, i, who, now)
+	reviewed, err := form.CheckStage(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
 		reviewed.Findings = append(reviewed.Findings, form.warnOfLateDay(who.Stage, against.Figures, against.Sources)...)
 		return reviewed, err
@@ -109,7 +109,7 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 // checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or its street may
 // file, and no other by-election may be under way. It claims the community's committee.
 func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
+	if err := against.CheckFiler(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
 	found := procedure.Findings(check.Findings)
@@ -153,7 +153,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	if err != nil {
 		return electing.Remaining{}, err
 	}
-	c, err := committee.Of(ctx, i, f.Community)
+	c, err := committee.Load(ctx, i, f.Community)
 	return electing.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
 }
 

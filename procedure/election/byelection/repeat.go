@@ -40,7 +40,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if g.Scope == electing.Whole {
 		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
 	}
-	now, err := committee.Of(ctx, i, f.Community)
+	now, err := committee.Load(ctx, i, f.Community)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 		f.Stay, f.Size = now.Members, now.Size()
 	}
 	f.Sitting = f.Stay
-	if err := f.TakeOver(ctx, i, *g); err != nil {
+	if err := f.CopyFromVoidElection(ctx, i, *g); err != nil {
 		return nil, err
 	}
 	return marshalForm(f)

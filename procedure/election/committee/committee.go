@@ -98,7 +98,7 @@ type change struct {
 
 // ClaimAndListCases claims a community's committee, and returns the cases of some kinds about that community, the oldest first.
 // They include cases that the street handled without the community.
-func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+func ClaimAndListCases(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	if err := election.ClaimCommittee(ctx, community); err != nil {
 		return nil, err
 	}
@@ -110,8 +110,8 @@ func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds
 }
 
 // Load computes the current committee of a community from its elections, recalls, departures and rulings. It claims the committee.
-func Of(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
-	filed, err := CasesOf(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
+func Load(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
+	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
 		return Committee{}, err
 	}

@@ -50,7 +50,7 @@ func (p *past) add(t *testing.T, kind procedure.Kind, state procedure.CaseState,
 func TestOf(t *testing.T) {
 	t.Parallel()
 	p := past{events: map[string][]procedure.Event{}}
-	of := func() Committee { c, err := Of(t.Context(), p, "0201"); require.NoError(t, err); return c }
+	of := func() Committee { c, err := Load(t.Context(), p, "0201"); require.NoError(t, err); return c }
 	require.False(t, of().Known())
 
 	seated := func(women []string, names ...string) electing.Tally {
@@ -95,7 +95,7 @@ func (p *past) then(what procedure.EventType, payload any) {
 func TestOfWhileCasesOverlap(t *testing.T) {
 	t.Parallel()
 	p := past{events: map[string][]procedure.Event{}}
-	names := func() string { c, err := Of(t.Context(), p, "0201"); require.NoError(t, err); return c.Names() }
+	names := func() string { c, err := Load(t.Context(), p, "0201"); require.NoError(t, err); return c.Names() }
 	result := func(seated ...rules.Seated) electing.Tally {
 		return electing.Tally{Result: rules.ElectionResult{State: rules.ElectionValid, Seated: seated}}
 	}

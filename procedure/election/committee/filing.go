@@ -37,7 +37,7 @@ func LoadContext(ctx context.Context, r Reads, community string, who procedure.F
 	if err != nil || community == "" {
 		return c, err
 	}
-	if c.Committee, err = Of(ctx, r, community); err != nil {
+	if c.Committee, err = Load(ctx, r, community); err != nil {
 		return c, err
 	}
 	c.Rolls, err = RollsOf(ctx, r, r, community)
@@ -45,7 +45,7 @@ func LoadContext(ctx context.Context, r Reads, community string, who procedure.F
 }
 
 // CheckFiler adds a blocking finding to check unless a community is chosen and the filer's unit is that community or its street.
-func (c Context) Place(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
+func (c Context) CheckFiler(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
 	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()
 	if community == "" {

@@ -25,7 +25,7 @@ type Rolls map[rules.ElectionMode]Roll
 
 // RollsOf returns the size of a community's latest published roll for each mode, with corrections. It claims the committee.
 func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string) (Rolls, error) {
-	filed, err := CasesOf(ctx, cases, community, election.Kind, ByElection)
+	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 }
 
 // Notice returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
-func (f Facts) Paper(follows string) procedure.Posted {
+func (f Facts) Notice(follows string) procedure.Posted {
 	return procedure.Posted{What: committee.NoticeChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
 }

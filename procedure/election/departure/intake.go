@@ -38,7 +38,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	if form.Community != "" && who.Case == "" {
-		others, err := committee.CasesOf(ctx, i, form.Community, Kind)
+		others, err := committee.ClaimAndListCases(ctx, i, form.Community, Kind)
 		if err != nil {
 			return procedure.Check{}, err
 		}
@@ -53,7 +53,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if n := len(against.Committee.Members); n > 0 && form.Serving == 0 {
 		check.Proposed = map[string]any{"serving": n}
 	}
-	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
+	if err := against.CheckFiler(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
 	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
@@ -117,7 +117,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
 		return nil, err
 	}
-	return []procedure.Posted{f.Paper(committee.VacancyNote(f.Serving-1, on.Figures))}, nil
+	return []procedure.Posted{f.Notice(committee.VacancyNote(f.Serving-1, on.Figures))}, nil
 }
 
 // WriteNotice returns the name of the member who has left, to be appended to the notice.
@@ -132,7 +132,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	if err != nil {
 		return electing.Remaining{}, err
 	}
-	c, err := committee.Of(ctx, i, f.Community)
+	c, err := committee.Load(ctx, i, f.Community)
 	return electing.Remaining{Known: c.Known(), Members: c.CountWithout(f.Name)}, err
 }
 

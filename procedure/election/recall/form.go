@@ -153,7 +153,7 @@ const (
 
 // Notice returns the notice with the code what. result is a ballot's result in numbers, or the sentence on a vacancy.
 // street is true if the street has called the vote. WriteNotice adds the names.
-func (f Facts) Paper(what, result string, street bool) procedure.Posted {
+func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}
 	if street {
 		p.Signed = f.Street

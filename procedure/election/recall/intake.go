@@ -65,7 +65,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
-	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
+	if err := against.CheckFiler(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
 	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
@@ -102,13 +102,13 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	if err != nil {
 		return electing.Remaining{}, err
 	}
-	c, err := committee.Of(ctx, i, f.Community)
+	c, err := committee.Load(ctx, i, f.Community)
 	return electing.Remaining{Known: c.Known(), Members: c.CountWithout()}, err
 }
 
 // listEarlierRecalls returns the community's other recalls that can block a new one.
 func (i intake) listEarlierRecalls(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
-	cases, err := committee.CasesOf(ctx, i, community, Kind)
+	cases, err := committee.ClaimAndListCases(ctx, i, community, Kind)
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	facts := form.Facts(h.Community, h.Office, h.Figures)
-	c, err := committee.Of(ctx, i, form.Community)
+	c, err := committee.Load(ctx, i, form.Community)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -221,13 +221,13 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	case election.IsIncident(stage):
 		return f.Decided.Notices(answer), nil
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
-		return []procedure.Posted{f.Paper(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
+		return []procedure.Posted{f.Notice(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
 	case stage == Witnesses.Name && answer == procedure.Agree:
-		return []procedure.Posted{f.Paper(electing.NoticeResult, on.Tally, street)}, nil
+		return []procedure.Posted{f.Notice(electing.NoticeResult, on.Tally, street)}, nil
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
-		return []procedure.Posted{f.Paper(NoticeAgain, "", street)}, nil
+		return []procedure.Posted{f.Notice(NoticeAgain, "", street)}, nil
 	case stage == Change.Name && answer == procedure.Publish:
-		return []procedure.Posted{f.Paper(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}, nil
+		return []procedure.Posted{f.Notice(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}, nil
 	}
 	return nil, nil
 }

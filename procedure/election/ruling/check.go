@@ -99,7 +99,7 @@ func (k *checker) planTimetable(ctx context.Context) error {
 // findElection returns the election that the form names, with its rulings. If the form names none with a result, it adds a blocking
 // finding and returns nil; for an empty field it also proposes the latest election.
 func (k *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
-	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
+	filed, err := committee.ClaimAndListCases(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -220,7 +220,7 @@ func (k *checker) checkAnnulment(ctx context.Context) error {
 
 // checkNotSuperseded refuses to annul an election after the community has begun to elect its next committee.
 func (k *checker) checkNotSuperseded(ctx context.Context) error {
-	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
+	filed, err := committee.ClaimAndListCases(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == k.Election })
 	for _, f := range filed[at+1:] {
 		if f.Kind == election.Kind && (f.State.Open() || f.State == procedure.Completed) {

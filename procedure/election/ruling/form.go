@@ -146,7 +146,7 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 }
 
 // ComplaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
-func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Posted {
+func (f Facts) ComplaintNotice(outcome string, figures map[string]int64) procedure.Posted {
 	title, received := "申诉处理结果公告", "结果的书面申诉"
 	decision := fmt.Sprintf("经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", outcome, figures[AppealFigure])
 	if f.Appeal {
@@ -178,12 +178,12 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 }
 
 // Notices returns the notices that an answer publishes.
-func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
+func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
 	if stage == f.Level().Annul.Name && a == procedure.Submit {
 		all = append(all, f.AnnulmentNotice())
 	}
 	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() {
-		all = append(all, f.Decided(outcome, figures))
+		all = append(all, f.ComplaintNotice(outcome, figures))
 	}
 	return all
 }
@@ -194,7 +194,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
-	return f.Papers(stage, answer, on.Figures), nil
+	return f.Notices(stage, answer, on.Figures), nil
 }
 
 // WriteNotice returns the reason and the unseated winners for the notice of an annulment, and nothing for other notices.

@@ -17,7 +17,7 @@ import (
 
 type intake struct {
 	committee.Reads
-	of func() procedure.Procedure
+	definition func() procedure.Procedure
 }
 
 // ComplaintIntake returns the functions that validate and file complaints, and that write their notices.
@@ -45,7 +45,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	switch who.Stage {
 	case "":
-		err = k.checkFiling(ctx, i.of().Kind == electing.Complaint)
+		err = k.checkFiling(ctx, i.definition().Kind == electing.Complaint)
 	case Repeat.Name:
 		err = k.checkRepeatDay(ctx)
 	default:
@@ -91,7 +91,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	p := i.of()
+	p := i.definition()
 	facts := Facts{Title: held.Title + "：" + p.Name, Community: f.Community, Election: f.Election, Name: held.Title, Appeal: f.Round == Appeal,
 		District: f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice, Received: f.Received,
 		Scope: f.Scope, Offices: f.Offices, Ground: f.Ground, Day: f.Day,

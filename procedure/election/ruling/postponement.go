@@ -71,7 +71,7 @@ type Postponing struct {
 }
 
 // Notice returns the notice that the postponement is approved.
-func (p Postponing) Paper() procedure.Posted {
+func (p Postponing) Notice() procedure.Posted {
 	return procedure.Posted{What: electing.NoticePostponed, Title: p.Title + "公告", Signed: p.Host,
 		Text: fmt.Sprintf("经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。", strings.Join(p.Names, "、"), p.Until.Long())}
 }
@@ -231,7 +231,7 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 	if err != nil {
 		return nil, err
 	}
-	named, err := committee.CasesOf(ctx, i, community, election.Kind, partyKind)
+	named, err := committee.ClaimAndListCases(ctx, i, community, election.Kind, partyKind)
 	for _, f := range append(filed, named...) {
 		var form struct {
 			Day     calendar.Date
@@ -316,7 +316,7 @@ func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _
 	if err := json.Unmarshal(facts, &p); err != nil || stage != Approve.Name || answer != procedure.Agree {
 		return nil, err
 	}
-	return []procedure.Posted{p.Paper()}, nil
+	return []procedure.Posted{p.Notice()}, nil
 }
 
 // WriteNotice returns the reason for the postponement, to be appended to the notice.

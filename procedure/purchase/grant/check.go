@@ -57,7 +57,7 @@ var stageChecks = map[string]stageCheck{
 	Revision.Name:  {check: (*checker).checkFiling},
 	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeProposals, check: (*checker).checkNotice},
 	Change.Name:    {check: (*checker).checkChange},
-	Screening.Name: {load: intake.loadOffered, propose: (*checker).missingProposals, check: (*checker).checkScreening},
+	Screening.Name: {load: intake.loadOffered, propose: (*checker).proposeMissingRows, check: (*checker).checkScreening},
 	Review.Name:    {load: intake.loadScreened, check: (*checker).checkReview},
 	Selection.Name: {propose: (*checker).selectionProposals, check: (*checker).checkSelection},
 }

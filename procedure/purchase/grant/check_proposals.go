@@ -162,7 +162,7 @@ func (f Form) rowOf(o purchasing.OpenedOffer) int {
 }
 
 // proposeMissingRows proposes form rows for online proposals that are unregistered or were resubmitted.
-func (k *checker) missingProposals() map[string]any {
+func (k *checker) proposeMissingRows() map[string]any {
 	f := k.form
 	var fresh []Proposal
 	rows := map[string]any{}

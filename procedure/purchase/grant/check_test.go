@@ -206,7 +206,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
 	f.Grants[0].Why = "抽签确定"
 	require.False(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
-	first, _ := f.At(1)
+	first, _ := f.ProposalAt(1)
 	require.Equal(t, "助行", first.Title)
 }
 
@@ -252,14 +252,14 @@ func TestNames(t *testing.T) {
 	require.NoError(t, err)
 	ended := procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: "1", Outcome: &procedure.Outcome{Result: "项目完成"}})
 	for what, want := range map[string]string{
-		PaperCall: "1. 为老：独居老人没人说话", PaperList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", PaperResult: "经核实不成立",
-		PaperNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", PaperSummary: "乙《助行》：项目完成",
+		NoticeCall: "1. 为老：独居老人没人说话", NoticeList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", NoticeResult: "经核实不成立",
+		NoticeNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", NoticeSummary: "乙《助行》：项目完成",
 	} {
 		said, err := intake{}.WriteNotice(procedure.Posted{What: what}, raw, []procedure.Event{ended})
 		require.NoError(t, err)
 		require.Contains(t, said.Body.String(), want, what)
 	}
-	said, err := intake{}.WriteNotice(procedure.Posted{What: PaperList}, raw, nil)
+	said, err := intake{}.WriteNotice(procedure.Posted{What: NoticeList}, raw, nil)
 	require.NoError(t, err)
 	require.Contains(t, said.Body.String(), "3. 丙《义诊》，70.00 分，候补")
 }

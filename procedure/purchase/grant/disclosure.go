@@ -27,31 +27,31 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		}
 		n := p.Notice(p.Case)
 		award := func(place int, fen int64) {
-			proposal, _ := f.At(place)
+			proposal, _ := f.ProposalAt(place)
 			n.Step = purchasing.Awarded
 			n.Awards = append(n.Awards, purchasing.PublicAward{ID: AwardID(n.Process, place), Firms: []purchasing.ConsortiumMember{{Name: proposal.Name, Code: proposal.Code}}, Fen: fen})
 		}
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
-		case PaperCall, PaperChange:
+		case NoticeCall, NoticeChange:
 			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes = purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
 			n.Term = rules.Term{From: f.From.String(), Until: f.Until.String()}
-			if what == PaperChange {
+			if what == NoticeChange {
 				n.Step, n.Change = purchasing.Amended, f.Change
 			}
-		case PaperResult:
+		case NoticeResult:
 			for i, g := range f.Grants {
 				if g.Fen > 0 {
 					award(i+1, g.Fen)
 				}
 			}
-		case PaperNext:
+		case NoticeNext:
 			at, _ := strconv.Atoi(place)
-			if proposal, there := f.At(at); there {
+			if proposal, there := f.ProposalAt(at); there {
 				award(at, proposal.Price)
 			}
-		case PaperNobody:
+		case NoticeNobody:
 			n.Step = purchasing.Failed
-		case PaperVoid:
+		case NoticeVoid:
 			n.Step = purchasing.Cancelled
 		}
 		if n.Step != 0 {

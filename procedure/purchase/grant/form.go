@@ -167,7 +167,7 @@ func (f Form) findProposal(label string) (Proposal, bool) {
 }
 
 // ProposalAt returns the proposal at a place of the ranking, from 1.
-func (f Form) At(place int) (Proposal, bool) {
+func (f Form) ProposalAt(place int) (Proposal, bool) {
 	if place < 1 || place > len(f.Grants) {
 		return Proposal{}, false
 	}

@@ -161,7 +161,7 @@ func Procedure() procedure.Procedure {
 		Prefix:   "CT", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Start: "征集公益项目",
 		Withdrawal: procedure.Withdrawal{Sealed: Result.Name, SealedWhy: "资助名单已经公布，不能撤销征集。",
 			AbortHint: "已经发布征集公告、还没有公布资助名单的，随即发布终止公告，您写的理由在公告里公开。"},
-		Displays:  []procedure.Display{{What: PaperList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}}},
+		Displays:  []procedure.Display{{What: NoticeList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}}},
 		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"proposals": {Who: "社会组织", Does: "申报项目"}}},
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},

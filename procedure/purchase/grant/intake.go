@@ -36,7 +36,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	if err != nil || f == nil {
 		return "", err
 	}
-	p, found := f.At(place)
+	p, found := f.ProposalAt(place)
 	if !found {
 		return "", nil
 	}

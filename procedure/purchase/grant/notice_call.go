@@ -23,7 +23,7 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
 	return blocks.Join(blocks.Text("需求：", f.needLines()), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
-		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case)), nil
+		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), howToApplyRow(filing.Case)), nil
 }
 
 func (f Form) needLines() string {
@@ -55,6 +55,6 @@ func (f Form) scoringLine(pass int64) blocks.Body {
 	return blocks.Pair("评分表", line+"。")
 }
 
-func applyLine(number string) blocks.Body {
+func howToApplyRow(number string) blocks.Body {
 	return blocks.Pair("申报方式", "在网页 "+purchase.PagePath+number+" 下载申报书格式，注册、登录后网上递交。")
 }

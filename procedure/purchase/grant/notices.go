@@ -15,35 +15,35 @@ import (
 
 // The codes of a call's notices (procedure.Posted.What).
 const (
-	PaperCall    = "call"    // 征集公告
-	PaperChange  = "change"  // 更正公告
-	PaperList    = "list"    // 拟资助名单
-	PaperResult  = "result"  // 资助名单
-	PaperNext    = "next"    // 递补公告, followed by the place: next-4
-	PaperNobody  = "nobody"  // 征集没有结果
-	PaperVoid    = "void"    // 终止公告: the call was ended early
-	PaperSummary = "summary" // 全部项目的结果
+	NoticeCall    = "call"    // 征集公告
+	NoticeChange  = "change"  // 更正公告
+	NoticeList    = "list"    // 拟资助名单
+	NoticeResult  = "result"  // 资助名单
+	NoticeNext    = "next"    // 递补公告, followed by the place: next-4
+	NoticeNobody  = "nobody"  // 征集没有结果
+	NoticeVoid    = "void"    // 终止公告: the call was ended early
+	NoticeSummary = "summary" // 全部项目的结果
 )
 
 // Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
-func (f Facts) Paper(what string) procedure.Posted {
+func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
-	case PaperCall:
+	case NoticeCall:
 		title, text = "征集公告", "面向社会组织征集社区公益项目，服务"+strings.Join(f.Places, "、")+"。申报截止："+f.Last.Long()+" 24 时。"
-	case PaperChange:
+	case NoticeChange:
 		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
-	case PaperList:
+	case NoticeList:
 		title, text = "拟资助名单公示", "评审结果和拟资助的项目如下。有异议的，请在公示期内向街道提出。"
-	case PaperResult:
+	case NoticeResult:
 		title, text = "资助名单", "资助的项目如下。"
-	case PaperNext:
+	case NoticeNext:
 		title, text = "递补公告", "有社会组织放弃资助，由下一名递补。"
-	case PaperNobody:
+	case NoticeNobody:
 		title, text = "征集结果公告", "本次征集没有资助任何项目。"
-	case PaperVoid:
+	case NoticeVoid:
 		title, text = "终止公告", "本次征集现予终止。重新征集的，另行公告。"
-	case PaperSummary:
+	case NoticeSummary:
 		title, text = "项目结果公告", "资助的项目全部办结，结果如下。"
 	}
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
@@ -60,9 +60,9 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 }
 
 func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
-	if place, is := strings.CutPrefix(n.What, PaperNext+"-"); is {
+	if place, is := strings.CutPrefix(n.What, NoticeNext+"-"); is {
 		at, err := strconv.Atoi(place)
-		p, there := f.At(at)
+		p, there := f.ProposalAt(at)
 		if err != nil || !there {
 			return nil, err
 		}
@@ -70,21 +70,21 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
 	}
 	switch n.What {
-	case PaperCall:
+	case NoticeCall:
 		return f.callText(s.Pinned)
-	case PaperChange:
-		return blocks.Join(blocks.Text(f.Change), f.termLine(), applyLine(s.Pinned.Case)), nil
-	case PaperList:
+	case NoticeChange:
+		return blocks.Join(blocks.Text(f.Change), f.termLine(), howToApplyRow(s.Pinned.Case)), nil
+	case NoticeList:
 		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(n)), nil
-	case PaperVoid:
+	case NoticeVoid:
 		if s.Closing != nil {
 			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil
 		}
-	case PaperNobody:
+	case NoticeNobody:
 		return blocks.Text(voidListText(s)), nil
-	case PaperResult:
+	case NoticeResult:
 		return blocks.Join(blocks.Text(f.grantListText()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
-	case PaperSummary:
+	case NoticeSummary:
 		return f.projectResultRows(s), nil
 	}
 	return nil, nil
@@ -94,7 +94,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 func (f Form) declinedRows(s State) (rows blocks.Body) {
 	for _, project := range s.Outcomes {
 		place, _ := strconv.Atoi(project.Key)
-		if p, there := f.At(place); there && project.Outcome != nil && project.Outcome.Asks == purchase.Next {
+		if p, there := f.ProposalAt(place); there && project.Outcome != nil && project.Outcome.Asks == purchase.Next {
 			rows = blocks.Join(rows, blocks.Pair("放弃资助", fmt.Sprintf("第 %d 名 %s《%s》", place, p.Name, p.Title)))
 		}
 	}
@@ -112,7 +112,7 @@ func voidListText(s State) string {
 func (f Form) projectResultRows(s State) (rows blocks.Body) {
 	for _, child := range s.Outcomes {
 		place, _ := strconv.Atoi(child.Key)
-		if p, there := f.At(place); there && child.Outcome != nil {
+		if p, there := f.ProposalAt(place); there && child.Outcome != nil {
 			rows = blocks.Join(rows, blocks.Pair(p.Name+"《"+p.Title+"》", child.Outcome.Result))
 		}
 	}
@@ -121,9 +121,9 @@ func (f Form) projectResultRows(s State) (rows blocks.Body) {
 
 // noticeOfAnswer maps a stage and its answer to the code of the notice that they publish.
 var noticeOfAnswer = map[string]map[procedure.Answer]string{
-	Notice.Name: {procedure.Publish: PaperCall}, Change.Name: {procedure.Publish: PaperChange}, None.Name: {procedure.Abandon: PaperNobody},
-	Few.Name: {procedure.Abandon: PaperNobody}, Decision.Name: {procedure.Agree: PaperList, procedure.Object: PaperNobody},
-	Result.Name: {procedure.Publish: PaperResult},
+	Notice.Name: {procedure.Publish: NoticeCall}, Change.Name: {procedure.Publish: NoticeChange}, None.Name: {procedure.Abandon: NoticeNobody},
+	Few.Name: {procedure.Abandon: NoticeNobody}, Decision.Name: {procedure.Agree: NoticeList, procedure.Object: NoticeNobody},
+	Result.Name: {procedure.Publish: NoticeResult},
 }
 
 // Announce returns the notice that an answer will publish, except those of a reserve's promotion and of the projects' results,
@@ -137,5 +137,5 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if what == "" {
 		return nil, nil
 	}
-	return []procedure.Posted{f.Paper(what)}, nil
+	return []procedure.Posted{f.Notice(what)}, nil
 }

@@ -13,7 +13,7 @@ import (
 
 func TestNoticeVoidsTheEarlierList(t *testing.T) {
 	t.Parallel()
-	for _, what := range []string{PaperList, PaperNobody} {
+	for _, what := range []string{NoticeList, NoticeNobody} {
 		for answer, want := range map[procedure.Answer]string{purchase.Hold: "因异议成立，此前公示的拟资助名单作废。", procedure.Agree: ""} {
 			left := procedure.NewEvent(procedure.StageLeft, time.Time{}, procedure.SystemEngine, "", procedure.Left{Stage: Objections.Name, Answer: answer})
 			text, err := intake{}.WriteNotice(procedure.Posted{What: what}, []byte(`{}`), []procedure.Event{left})
@@ -42,7 +42,7 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	c := contextOf(t, "2026-08-05")
 	c.Served = []string{"东社区", "西社区"}
 	f.Served, _ = Check(f, Notice.Name, c).Derived["served"].([]string)
-	call := procedure.Posted{What: PaperCall}
+	call := procedure.Posted{What: NoticeCall}
 	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
 	f.Social = true
 	text := noticeText(t, call, f)
@@ -52,12 +52,12 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	}
 	f.Served = nil // an earlier release took the answer
 	require.Contains(t, noticeText(t, call, f), "2. 助残：")
-	require.Contains(t, noticeText(t, procedure.Posted{What: PaperChange}, f), "项目时间：2026年10月12日（周一）至 2027年10月11日")
+	require.Contains(t, noticeText(t, procedure.Posted{What: NoticeChange}, f), "项目时间：2026年10月12日（周一）至 2027年10月11日")
 }
 
 func TestListStatesItsDisplayPeriod(t *testing.T) {
 	t.Parallel()
-	list := procedure.Posted{What: PaperList, From: day(t, "2026-09-17").Start(), Until: "2026-09-24"}
+	list := procedure.Posted{What: NoticeList, From: day(t, "2026-09-17").Start(), Until: "2026-09-24"}
 	require.Contains(t, noticeText(t, list, neighbours(t)), "公示期：2026年9月17日（周四）至 2026年9月24日")
 }
 
@@ -68,7 +68,7 @@ func TestSuccessionNamesWhoDeclined(t *testing.T) {
 	ended := func(key string, asks procedure.Answer) procedure.Event {
 		return procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: key, Outcome: &procedure.Outcome{Asks: asks}})
 	}
-	text := noticeText(t, procedure.Posted{What: PaperNext + "-3"}, f, ended("1", procedure.NoAnswer), ended("2", purchase.Next))
+	text := noticeText(t, procedure.Posted{What: NoticeNext + "-3"}, f, ended("1", procedure.NoAnswer), ended("2", purchase.Next))
 	require.Contains(t, text, "放弃资助：第 2 名 甲《陪聊》\n递补：第 3 名 丙《义诊》，资助 40,000.00 元")
 	require.NotContains(t, text, "乙")
 }

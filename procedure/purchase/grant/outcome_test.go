@@ -18,7 +18,7 @@ func TestOutcomeIsToldWithThePublishedList(t *testing.T) {
 	}
 	screened := event(procedure.TaskAnswered, procedure.Answered{Stage: Screening.Name, Amends: &procedure.Amends{Version: 2}})
 	screened.Fields = json.RawMessage(`{"proposals":[{"name":"甲","title":"花园","price":100,"why":"没有年检"}]}`)
-	events := []procedure.Event{event(procedure.NoticePosted, procedure.Posted{What: PaperCall}), screened, event(procedure.NoticePosted, procedure.Posted{What: PaperList})}
+	events := []procedure.Event{event(procedure.NoticePosted, procedure.Posted{What: NoticeCall}), screened, event(procedure.NoticePosted, procedure.Posted{What: NoticeList})}
 	told, err := intake{}.Outcomes(events, identity.Firm{Name: "甲"})
 	require.NoError(t, err)
 	require.Equal(t, "没有年检", told[1].Why)

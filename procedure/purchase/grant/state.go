@@ -39,9 +39,9 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 		s.ListVoided = s.ListVoided || p.Stage == Objections.Name && p.Answer == purchase.Hold
 	case procedure.Posted:
 		switch {
-		case p.What == PaperCall && m.Actor.User == "": // an operator may post it again
+		case p.What == NoticeCall && m.Actor.User == "": // an operator may post it again
 			s.Calls++
-		case p.What == PaperList || p.What == PaperResult || p.What == PaperNobody:
+		case p.What == NoticeList || p.What == NoticeResult || p.What == NoticeNobody:
 			s.Listed = m.Form
 		}
 	}

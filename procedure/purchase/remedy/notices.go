@@ -8,7 +8,7 @@ import (
 )
 
 // NoticeDecision is the code of the notice of the decision on a 投诉.
-const PaperDecision = "decision"
+const NoticeDecision = "decision"
 
 // decisionTexts are the texts of the notice for each decision on a 投诉.
 var decisionTexts = map[procedure.Answer]string{
@@ -17,9 +17,9 @@ var decisionTexts = map[procedure.Answer]string{
 	Compensate: "投诉事项成立。合同已经履行或者解除，给他人造成损失的，由责任人承担赔偿责任。",
 }
 
-// Paper returns the notice of the decision.
-func (f Facts) Paper(a procedure.Answer) procedure.Posted {
-	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
+// Notice returns the notice of the decision.
+func (f Facts) Notice(a procedure.Answer) procedure.Posted {
+	return procedure.Posted{What: NoticeDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
 }
 
 // Announce returns the notice of the decision if the answer decides a 投诉, and otherwise nil.
@@ -28,5 +28,5 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || decisionTexts[answer] == "" {
 		return nil, err
 	}
-	return []procedure.Posted{f.Paper(answer)}, nil
+	return []procedure.Posted{f.Notice(answer)}, nil
 }

@@ -117,7 +117,7 @@ func TestLetters(t *testing.T) {
 		return f
 	}
 	complaint := of(func(f *Form) { f.Challenge, f.About, f.Received = "XW-ZY-1", "", day(t, "2026-12-02") })
-	corrected := world{more: []procedure.Event{procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "", procedure.Posted{What: purchase.PaperChange})}}
+	corrected := world{more: []procedure.Event{procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "", procedure.Posted{What: purchase.NoticeChange})}}
 	late := func(f Form, received string) Form {
 		f.Received = day(t, received)
 		return f
@@ -315,7 +315,7 @@ func TestRefusedRulings(t *testing.T) {
 	candidate := func(place int) procedure.Event {
 		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: purchase.Decided, Subject: fmt.Sprintf(purchase.CandidateSubject, place)})
 	}
-	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: purchase.PaperVoid})
+	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: purchase.NoticeVoid})
 	for name, c := range map[string]struct {
 		more []procedure.Event
 		want []procedure.Answer

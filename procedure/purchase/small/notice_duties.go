@@ -13,7 +13,7 @@ func (intake) NoticeDuties(_ *calendar.Calendar, _ []byte, events []procedure.Ev
 	s, err := Fold(events)
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, n := range s.Notices {
-		duties[n.Notice] = purchasing.NoticeDuty{Cancels: n.What == purchase.PaperVoid, Void: s.Void[n.Notice]}
+		duties[n.Notice] = purchasing.NoticeDuty{Cancels: n.What == purchase.NoticeVoid, Void: s.Void[n.Notice]}
 	}
 	return duties, err
 }

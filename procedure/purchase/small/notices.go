@@ -16,8 +16,8 @@ import (
 
 // The codes of the notices: of an approved purchase, and of an approved overrun.
 const (
-	PaperChoice  = purchasing.SmallDisplay
-	PaperOverrun = "overrun"
+	NoticeChoice  = purchasing.SmallDisplay
+	NoticeOverrun = "overrun"
 )
 
 // DisplayTitle names the period of a public display.
@@ -25,9 +25,9 @@ const DisplayTitle = "采购公示"
 
 // DisplayNotice returns the notice of an approved purchase or overrun. what is its code, and until the last day of its display.
 // WriteNotice adds the supplier and sums when it is recorded.
-func (f Facts) Paper(what, until string) procedure.Posted {
+func (f Facts) DisplayNotice(what, until string) procedure.Posted {
 	text := "下列小额采购已经批准，公示期满后购买。"
-	if what == PaperOverrun {
+	if what == NoticeOverrun {
 		text = "下列小额采购的实际金额超过原来批准的金额，已经重新批准，公示期满后支付。"
 	}
 	return procedure.Posted{What: what, Title: f.Title + "：小额采购公示", Text: text + "有异议的，请在公示期内向" + f.Host + "提出。", Signed: f.Host, Until: until}
@@ -35,7 +35,7 @@ func (f Facts) Paper(what, until string) procedure.Posted {
 
 // TerminationNotice returns the notice that ends a purchase which was on display.
 func (f Facts) TerminationNotice() procedure.Posted {
-	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
+	return procedure.Posted{What: purchase.NoticeVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
 // WriteNotice returns the body of a notice: the item, the supplier, the amounts and the reasons given.
@@ -51,14 +51,14 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	}
 	row("品目", f.Item)
 	row("供应商", f.Supplier)
-	if n.What == PaperOverrun {
+	if n.What == NoticeOverrun {
 		row("原来批准的金额", rules.Yuan(f.Amount)+" 元")
 		row("实际金额", rules.Yuan(f.Final)+" 元")
 		row("超支的原因", f.WhyOver)
 	} else {
 		row("金额", rules.Yuan(f.Amount)+" 元")
 	}
-	if n.What == purchase.PaperVoid {
+	if n.What == purchase.NoticeVoid {
 		row("终止的理由", endReason(s))
 		return procedure.Content{Body: body}, nil
 	}
@@ -69,7 +69,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if f.PassesOverLowest() {
 		row("不选最低报价的理由", f.WhyChosen)
 	}
-	if n.What == PaperOverrun && f.WhyUnmet != "" {
+	if n.What == NoticeOverrun && f.WhyUnmet != "" {
 		if strings.Contains(f.Variance, noContract) {
 			body = blocks.Join(body, blocks.Text("按实际金额"+noContract))
 		}
@@ -101,9 +101,9 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 		return nil, err
 	}
 	last := func(stages []procedure.Stage) bool { return stages[len(stages)-1].Name == stage }
-	what := PaperChoice
+	what := NoticeChoice
 	if last(f.Tier.OverrunApprovals()) {
-		what = PaperOverrun
+		what = NoticeOverrun
 	} else if !last(f.Tier.Approvals()) {
 		return nil, nil
 	}
@@ -112,5 +112,5 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 		return nil, err
 	}
 	due, err := on.Calendar.Deadline(on.Now, calendar.Within(period), nil)
-	return []procedure.Posted{f.Paper(what, due.Day.String())}, err
+	return []procedure.Posted{f.DisplayNotice(what, due.Day.String())}, err
 }

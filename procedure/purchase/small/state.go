@@ -40,7 +40,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 			s.SignableFrom = cmp.Or(s.SignableFrom, day)
 		}
 	case procedure.Posted:
-		if p.What != PaperOverrun || m.Actor.User != "" { // an operator only posts one again
+		if p.What != NoticeOverrun || m.Actor.User != "" { // an operator only posts one again
 			break
 		}
 		if s.overrun != "" {
@@ -57,7 +57,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 
 func (s *State) voidDisplays(why string) {
 	for _, n := range s.Notices {
-		if n.What != purchase.PaperVoid {
+		if n.What != purchase.NoticeVoid {
 			s.Void[n.Notice] = cmp.Or(s.Void[n.Notice], why)
 		}
 	}

@@ -19,10 +19,10 @@ func TestFoldVoidsReplacedDisplays(t *testing.T) {
 		return event(procedure.NoticePosted, procedure.Posted{Notice: id, What: what})
 	}
 	s, err := Fold([]procedure.Event{
-		posted("first", PaperChoice),
+		posted("first", NoticeChoice),
 		event(procedure.StageEntered, procedure.Entered{Stage: Signing.Name}),
 		event(procedure.StageEntered, procedure.Entered{Stage: Revision.Name}),
-		posted("second", PaperChoice), posted("overrun", PaperOverrun), posted("another", PaperOverrun),
+		posted("second", NoticeChoice), posted("overrun", NoticeOverrun), posted("another", NoticeOverrun),
 	})
 	require.NoError(t, err)
 	require.Len(t, s.Void, 2)

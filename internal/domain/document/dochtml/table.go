@@ -39,7 +39,7 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 		if row.Name != "w:tr" {
 			continue
 		}
-		if len(held) > 0 && !slices.ContainsFunc(row.Kids, isMergedWithAbove) && !(first && isHeader(held[0]) && isHeader(row)) {
+		if len(held) > 0 && !slices.ContainsFunc(row.Kids, isMergedWithAbove) && !(first && isHeaderRow(held[0]) && isHeaderRow(row)) {
 			w.writeRows(props, grid, held, first, false)
 			if w.err != nil {
 				return
@@ -56,7 +56,7 @@ func percent(part, whole int) string {
 	return strconv.FormatFloat(100*float64(part)/float64(max(1, whole)), 'f', 3, 64) + "%"
 }
 
-func isHeader(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
+func isHeaderRow(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
 
 func isMergedWithAbove(cell *docx.Node) bool {
 	merge := cell.Child("w:tcPr", "w:vMerge")
@@ -77,7 +77,7 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 // writeRows writes the header rows, or a group of rows with merged cells. first and last say whether they begin and end the table.
 func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
-	if first && isHeader(rows[0]) {
+	if first && isHeaderRow(rows[0]) {
 		element = "th"
 		w.write("<thead>")
 		defer w.write("</thead>")

@@ -21,7 +21,7 @@ func Check(t testing.TB, kinds ...document.Kind) {
 	for _, k := range kinds {
 		own, _, err := k.Placeholders()
 		require.NoError(t, err, k.Key)
-		explained(t, k.Key, own)
+		requireHelpTexts(t, k.Key, own)
 		builtin, err := k.Builtin()
 		require.NoError(t, err)
 		accepted, err := k.Accept(builtin)
@@ -32,11 +32,11 @@ func Check(t testing.TB, kinds ...document.Kind) {
 	}
 }
 
-func explained(t testing.TB, key string, fields []*fill.Field) {
+func requireHelpTexts(t testing.TB, key string, fields []*fill.Field) {
 	t.Helper()
 	for _, f := range fields {
 		require.NotEmpty(t, f.Help, "%s: %s has no help", key, f.Name)
-		explained(t, key, f.Fields)
+		requireHelpTexts(t, key, f.Fields)
 	}
 }
 

@@ -170,7 +170,7 @@ func (r *reader) readXML(name string) (*Node, error) {
 	if r.xmlLeft < 0 {
 		return nil, errExpands
 	}
-	return parse(content)
+	return parseXML(content)
 }
 
 // readPart returns a sanitised part and its relationships.

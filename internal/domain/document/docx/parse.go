@@ -41,7 +41,7 @@ func prefixedName(name xml.Name) (string, bool) {
 func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
 
 // parseXML parses one XML part into a tree, within the limits of depth and size. It returns nil if the root is of an unknown namespace.
-func parse(content []byte) (*Node, error) {
+func parseXML(content []byte) (*Node, error) {
 	d := xml.NewDecoder(bytes.NewReader(content))
 	open := []*Node{{}}
 	var text []byte

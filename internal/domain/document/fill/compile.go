@@ -108,7 +108,7 @@ func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	if item, ok := c.lists[n]; ok {
 		s.item = &item
 	}
-	s.fixed = s.item == nil && !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!isContainer(n) || endsInParagraph(n))
+	s.fixed = s.item == nil && !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!needsFinalParagraph(n) || endsInParagraph(n))
 	s.divides = hasSplitCell(s.kids)
 	return s, nil
 }
@@ -247,8 +247,8 @@ func (c *compiler) checkSingleBraces(p *docx.Node) error {
 	return nil
 }
 
-// isContainer reports whether Word requires an element to end in a paragraph.
-func isContainer(n *docx.Node) bool {
+// needsFinalParagraph reports whether Word requires an element to end in a paragraph.
+func needsFinalParagraph(n *docx.Node) bool {
 	return n.Name == "w:tc" || n.Name == "w:txbxContent" || n.Name == "w:hdr" || n.Name == "w:ftr"
 }
 

@@ -108,7 +108,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 		return nil
 	case n.Name == "w:tbl" && s.divides:
 		return f.rebuildGrid(n)
-	case isContainer(n) && !endsInParagraph(n):
+	case needsFinalParagraph(n) && !endsInParagraph(n):
 		n.Add(docx.New("w:p"))
 	}
 	return n

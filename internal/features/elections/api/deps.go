@@ -50,7 +50,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documents(),
+	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documentKinds(),
 		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
@@ -59,7 +59,7 @@ func (s *Service) Module() module.Module {
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("elections", s.Access.FollowsBoard(role, procedure.Elections))
+			return module.MenuEntry("elections", s.Access.FollowsBoard(role, procedure.Elections))
 		},
 	}
 }

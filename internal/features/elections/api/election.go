@@ -252,7 +252,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 		view.Repeated = warnOfRepeatedEntries(view.Readings)
 		addStationDecisions(&view, ballot, s.Clock.Now())
-		view.Closes, view.Polling = ballot.ClosesAt(), ballot.Closed(s.Clock.Now()) != nil
+		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil
 		view.Recount = recountView(ballot)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {

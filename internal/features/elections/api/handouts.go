@@ -158,7 +158,7 @@ func searchTexts(text string) []string {
 }
 
 // recordHandout records that a voter has collected a ballot paper. It checks the user's right and that the poll is open.
-func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
+func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
 	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
 		return nil, err
@@ -243,8 +243,8 @@ type CommunityAttendance struct {
 	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
 }
 
-// votingNow returns the live turnout of the communities whose last ballot has no result yet.
-func (s *Service) votingNow(ctx context.Context, in *unitInput) (*rest.Reply[VotingNow], error) {
+// getLiveTurnout returns the live turnout of the communities whose last ballot has no result yet.
+func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Reply[VotingNow], error) {
 	open := true
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
 	if err != nil {

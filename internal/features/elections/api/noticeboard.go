@@ -75,13 +75,13 @@ func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 
 // serveNoticeBoard serves the notices of an election, the newest first.
 func (s *Service) serveNoticeBoard(g *gin.Context) {
-	if err := s.writeBoard(g); err != nil {
+	if err := s.writeNoticeBoard(g); err != nil {
 		htmlpage.SendError(g, s.Logger, err)
 	}
 }
 
 // writeNoticeBoard renders the public page of the election that the request's path names.
-func (s *Service) writeBoard(g *gin.Context) error {
+func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	ctx := g.Request.Context()
 	kase, err := s.boardCase(g.Request)
 	if err != nil {

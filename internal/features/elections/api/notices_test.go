@@ -174,7 +174,7 @@ func TestTheElectionDayOfAMovedCommunity(t *testing.T) {
 
 	_, err := v.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "0101", To: "XW-09"})
 	require.NoError(t, err)
-	v.App.Access.Forget()
+	v.App.Access.InvalidateCache()
 	require.Contains(t, moveDay("street").WhyNot, "南湖街道")
 	require.True(t, moveDay("south").Allowed)
 }

@@ -9,14 +9,14 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-func (s *Service) documents() []document.Kind {
+func (s *Service) documentKinds() []document.Kind {
 	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.checkRollAccess,
 		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})
 }
 
 // checkRollAccess refuses a session that may not see who is on the roll of a case.
 func (s *Service) checkRollAccess(ctx context.Context, kase record.Case, community string) error {
-	f, err := s.withRights(ctx, rollAccess{kase: kase, rules: electing.Franchise{Community: community}})
+	f, err := s.addRollRights(ctx, rollAccess{kase: kase, rules: electing.Franchise{Community: community}})
 	if err == nil && !f.may.People {
 		return errRollPersons
 	}

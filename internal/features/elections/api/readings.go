@@ -53,7 +53,7 @@ func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b cou
 		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: describeReading(r), user: r.By}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
 		settled := count.SheetAt(sheets, r.Station).Agreed()
-		if reviews && (settled || !counts) && b.Closed(s.Clock.Now()) == nil {
+		if reviews && (settled || !counts) && b.CheckPollsClosed(s.Clock.Now()) == nil {
 			v.Figures = r.Figures()
 			if len(r.Differs) > 0 {
 				v.Outcome += "：" + strings.Join(r.Differs, "；")

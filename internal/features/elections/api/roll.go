@@ -79,11 +79,11 @@ func (s *Service) loadRollAccess(ctx context.Context, number string) (f rollAcce
 		return f, errNoElectorate
 	}
 	f.place = electorate.Place{District: f.kase.District, Community: f.rules.Community, Day: f.rules.Day.String()}
-	return s.withRights(ctx, f)
+	return s.addRollRights(ctx, f)
 }
 
 // addRollRights returns f with the user's rights to the roll, and the actor as which the user has them.
-func (s *Service) withRights(ctx context.Context, f rollAccess) (rollAccess, error) {
+func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return f, err
@@ -236,7 +236,7 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
 		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
 	}
-	o, err := s.loadOccasion(ctx, f)
+	o, err := s.loadRollReadOptions(ctx, f)
 	if err != nil {
 		return nil, err
 	}
@@ -286,7 +286,7 @@ type RollObjectionInput struct {
 
 // addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed to change the
 // roll.
-func (s *Service) objectToRoll(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
+func (s *Service) addRollObjection(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ type electorateTemplateInput struct {
 	Format string `query:"format" enum:"xlsx,csv" default:"xlsx"`
 }
 
-func (s *Service) electorateTemplate(_ context.Context, in *electorateTemplateInput) (*rest.Stream, error) {
+func (s *Service) downloadRollTemplate(_ context.Context, in *electorateTemplateInput) (*rest.Stream, error) {
 	content, err := electorate.Template(in.Format)
 	if err != nil {
 		return nil, err
@@ -70,8 +70,8 @@ type ElectorateReport struct {
 	Fingerprint string                     `json:"fingerprint"`
 }
 
-// loadOccasion returns the parameters for reading a roll. The key is the district's, so that people match across rolls.
-func (s *Service) loadOccasion(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
+// loadRollReadOptions returns the parameters for reading a roll. The key is the district's, so that people match across rolls.
+func (s *Service) loadRollReadOptions(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
 	key, err := s.PeopleKey(ctx, "elections of "+f.place.District)
 	return electorate.Occasion{Day: f.rules.Day, Mode: f.rules.Mode, Months: f.rules.Months, Residence: f.rules.Residence, ResidenceLaw: f.rules.ResidenceLaw, Key: key}, err
 }
@@ -84,7 +84,7 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	o, err := s.loadOccasion(ctx, f)
+	o, err := s.loadRollReadOptions(ctx, f)
 	if err != nil {
 		return electorate.Report{}, err
 	}
@@ -102,7 +102,7 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 }
 
 // previewRollImport reads an uploaded roll and reports what an import would store. It stores nothing.
-func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
+func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -197,8 +197,8 @@ func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate
 	return &former, nil
 }
 
-// takeOverRoll copies the community's last roll to a by-election, where it is checked and corrected like any other.
-func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
+// copyFormerRoll copies the community's last roll to a by-election, where it is checked and corrected like any other.
+func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -22,16 +22,16 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections/{number}", "election", access.Sees, "一个社区的换届选举", rest.Bind(s.getElection)).
 			Described("candidates 之外的人当选，也列在 result 里。计票单由两个人各录一次；两人一致以前，谁也看不到对方的数字，" +
 				"differences 只写哪几项不一致和自己的数字。每一次录入都在 readings 里。"),
-		rest.Get("/elections/roll-template", "electorateTemplate", access.SignedIn, "选民名单模板", rest.Bind(s.electorateTemplate)),
+		rest.Get("/elections/roll-template", "electorateTemplate", access.SignedIn, "选民名单模板", rest.Bind(s.downloadRollTemplate)),
 		rest.Get("/elections/{number}/roll", "electorate", access.Sees, "选民名单", rest.Bind(s.getElectorate)),
 		rest.Get("/elections/{number}/roll/voters", "rollVoters", access.SeesVoters, "选民", rest.Bind(s.listRollVoters)),
 		rest.Post("/elections/{number}/roll/search", "searchRoll", access.SeesVoters, "填表时从选民名单里找人", rest.Bind(s.searchRoll)).WithoutKey(),
 		rest.Get("/elections/{number}/choices", "electionChoices", access.Sees, "填表时可以选的候选人和当选人", rest.Bind(s.formChoices)),
-		rest.Post("/elections/{number}/roll/check", "checkElectorate", access.Organises, "选民名单导入前核对", rest.Bind(s.checkElectorate)).WithoutKey(),
+		rest.Post("/elections/{number}/roll/check", "checkElectorate", access.Organises, "选民名单导入前核对", rest.Bind(s.previewRollImport)).WithoutKey(),
 		rest.Post("/elections/{number}/roll", "importElectorate", access.Organises, "导入选民名单", rest.Once(s.importElectorate)),
-		rest.Post("/elections/{number}/roll/former", "takeOverRoll", access.Organises, "补选沿用上次的选民名单", rest.Once(s.takeOverRoll)),
+		rest.Post("/elections/{number}/roll/former", "takeOverRoll", access.Organises, "补选沿用上次的选民名单", rest.Once(s.copyFormerRoll)),
 		rest.Post("/elections/{number}/roll/corrections", "correctElectorate", access.Organises, "更正选民名单", rest.Once(s.correctElectorate)),
-		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记对选民名单的申诉", rest.Once(s.objectToRoll)),
+		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记对选民名单的申诉", rest.Once(s.addRollObjection)),
 		rest.Post("/elections/{number}/roll/objections/{id}/answer", "answerRollObjection", access.Organises, "答复对选民名单的申诉", rest.Once(s.answerRollObjection)),
 		rest.Get("/elections/{number}/trial", "electionTrial", access.Sees, "试算另一个选举日", rest.Bind(s.previewElectionDay)),
 		rest.Get("/terms", "terms", access.Sees, "各社区居民委员会的任期", rest.Bind(s.listTerms)),
@@ -41,9 +41,9 @@ func (s *Service) routes() []rest.Route {
 			Described("count 是一个投票站的计票单。投票结束以前不受理。不可能的数字被拒，并说明哪一条；有疑点的须带 explanation。两人一致以后不能再改。"),
 		rest.Put("/elections/{number}/ballots/{ballot}/recount", "chooseRecount", access.Enters, "选择重新清点的投票站", rest.Once(s.chooseRecount)).
 			Described("「监票」答复 object 以前调用：只有这些投票站重新录入，其余的保留。没有选择的，全部重新录入。"),
-		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的社区有多少人领票", rest.Bind(s.votingNow)),
+		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的社区有多少人领票", rest.Bind(s.getLiveTurnout)),
 		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民", rest.Bind(s.searchTableVoters)),
-		rest.Put("/elections/{number}/ballots/{ballot}/voters/{no}", "handOut", access.Enters, "登记领票", rest.Once(s.handOut)),
+		rest.Put("/elections/{number}/ballots/{ballot}/voters/{no}", "handOut", access.Enters, "登记领票", rest.Once(s.recordHandout)),
 		rest.Delete("/elections/{number}/ballots/{ballot}/voters/{no}", "takeBackHandout", access.Enters, "撤销领票登记", rest.Once(s.takeBackHandout)),
 	}
 }

@@ -139,7 +139,7 @@ func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
 		return err
 	}
 	if len(ballots) > 0 {
-		if err := ballots[len(ballots)-1].Closed(s.Clock.Now()); err != nil {
+		if err := ballots[len(ballots)-1].CheckPollsClosed(s.Clock.Now()); err != nil {
 			return err
 		}
 	}

@@ -63,7 +63,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Strea
 			}
 			p.row.Rulings = rulingsOn(rulings, c, p.unit)
 			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
-			outcomes = append(outcomes, p.row.summary())
+			outcomes = append(outcomes, p.row.outcomeCells())
 		}
 		for _, b := range ballots {
 			sheets, err := s.Counting.CountSheets(ctx, c.Number, b.N)
@@ -123,8 +123,8 @@ func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Strea
 
 var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayRunning: " 进行中", dayHeld: " 等投票结果"}
 
-// summary returns two cells: the outcome, and what has been decided about stations or ruled on the election.
-func (r ElectionRow) summary() []any {
+// outcomeCells returns two cells: the outcome, and what has been decided about stations or ruled on the election.
+func (r ElectionRow) outcomeCells() []any {
 	label, notes := "", strings.Join(r.Boxes, "")
 	if r.Outcome != nil {
 		label = r.Outcome.Label

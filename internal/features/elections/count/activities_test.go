@@ -48,7 +48,7 @@ func (p *polling) EnterCount(context.Context, string, int, string, Entry) (Sheet
 }
 
 func (p *polling) AddIncident(_ context.Context, _ string, n int, i electing.Incident, stations []electing.Station) error {
-	p.ballots[n-1].Decide(i, stations)
+	p.ballots[n-1].AddIncident(i, stations)
 	return nil
 }
 

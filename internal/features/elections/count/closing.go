@@ -12,9 +12,9 @@ import (
 // CodePolling refuses a count sheet before the polls close.
 const CodePolling = "count.polling"
 
-// Closed returns a refusal until the polls close. The boxes are opened together after that (四川 art. 29), so no sheet and no result
+// CheckPollsClosed returns a refusal until the polls close. The boxes are opened together after that (四川 art. 29), so no sheet and no result
 // exists earlier.
-func (b Ballot) Closed(now time.Time) error {
+func (b Ballot) CheckPollsClosed(now time.Time) error {
 	closes := b.ClosesAt()
 	if !now.Before(closes) {
 		return nil

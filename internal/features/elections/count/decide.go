@@ -29,7 +29,7 @@ func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 
 // AddIncident appends a decision about stations, and drops a result that was counted without it. stations are those of the
 // case's form. It returns false if the ballot has the incident already.
-func (b *Ballot) Decide(i electing.Incident, stations []electing.Station) bool {
+func (b *Ballot) AddIncident(i electing.Incident, stations []electing.Station) bool {
 	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
 		return false
 	}

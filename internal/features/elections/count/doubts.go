@@ -25,9 +25,9 @@ func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }
 
-// Question returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It does
+// CheckPlausible returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It does
 // not read any other user's entry.
-func (b Ballot) Question(station string, e Entry) error {
+func (b Ballot) CheckPlausible(station string, e Entry) error {
 	found := b.findDoubts(station, e)
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil

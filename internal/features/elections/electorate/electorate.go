@@ -53,7 +53,7 @@ type Prints struct {
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // digest of the name and the masked identity number
 }
 
-func newPrints(key identity.Key, name string, n identity.Number) Prints {
+func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
 		p.Number = key.Digest("number", n.Hidden())

@@ -164,7 +164,7 @@ func (r *reader) readIDNumber(d *draft) {
 		return
 	}
 	d.number, d.voter.ID = n, n.Shown()
-	d.voter.Prints = newPrints(r.Key, d.voter.Name, n)
+	d.voter.Prints = newMatchDigests(r.Key, d.voter.Name, n)
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 

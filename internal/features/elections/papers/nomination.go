@@ -46,7 +46,7 @@ func (e election) nominations(at time.Time, nominees ...Nominee) Nominations {
 	return Nominations{e.heading(at), strings.Join(seats, "、"), e.Figures["nominators"], nominees}
 }
 
-func nominee(p electing.Person) Nominee {
+func newNominee(p electing.Person) Nominee {
 	n := Nominee{Name: p.Name, No: p.No, Office: p.Office.Label(), Sex: p.Sex, Born: p.Born, Education: p.Education, Party: p.Party,
 		Nominator: p.Nominator, Signed: p.Signed, Reason: p.Reason, Nominators: p.Nominators, Entered: p.At}
 	if len(n.Nominators) == 0 {
@@ -82,7 +82,7 @@ func (s Source) defineNominations() document.Kind {
 				var all []Nominee
 				for _, p := range e.People {
 					if !p.At.IsZero() {
-						all = append(all, nominee(p))
+						all = append(all, newNominee(p))
 					}
 				}
 				return e.nominations(e.Nominated.At, all...), s.Readings.Print(ctx, e.kase.Case, title, "")

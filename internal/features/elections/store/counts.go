@@ -145,7 +145,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if b.Result != nil {
 			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
 		}
-		if err := cmp.Or(b.CheckCounting(station, e.At), b.Closed(e.At)); err != nil {
+		if err := cmp.Or(b.CheckCounting(station, e.At), b.CheckPollsClosed(e.At)); err != nil {
 			return err
 		}
 		if err := b.Check(station, e.Count); err != nil {
@@ -171,7 +171,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
 		}
-		if err := b.Question(station, e); err != nil {
+		if err := b.CheckPlausible(station, e); err != nil {
 			return err
 		}
 		for _, other := range earlier {

@@ -28,7 +28,7 @@ func discardMark(b count.Ballot, id string) string {
 func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b
-		if !b.Decide(i, stations) {
+		if !b.AddIncident(i, stations) {
 			return nil
 		}
 		if _, err := readRoll(db.ForUpdate(tx), number); err != nil { // waits for handouts in progress

@@ -73,7 +73,7 @@ func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPo
 }
 
 // loadForBallotEntry loads a poll, and refuses a caller who may not enter its paper ballots.
-func (h *Handlers) loadForEntry(ctx context.Context, number string) (loadedPoll, error) {
+func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	if err == nil && !m.canEnter {
 		return m, refuseWithoutRole(access.Enterers(m.proc))
@@ -84,7 +84,7 @@ func (h *Handlers) loadForEntry(ctx context.Context, number string) (loadedPoll,
 // loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
 // the poll is not over. A canvasser need not see the case.
 func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, error) {
-	m, refusal := h.loadForEntry(ctx, number)
+	m, refusal := h.loadForBallotEntry(ctx, number)
 	if procedure.AsError(refusal) == nil {
 		return m, refusal
 	}
@@ -126,7 +126,7 @@ func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollRead
 
 // CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo of a ballot
 // shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess exempts the uploader.
-func (h *Handlers) CheckAttachmentAccess(ctx context.Context, number string) error {
+func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) error {
 	m, err := h.loadForRollAccess(ctx, number)
 	if err == nil && hidesChoices(m.poll) {
 		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "开票以前不公开各户的选择，票的照片到开票以后才能查看。")

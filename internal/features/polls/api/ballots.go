@@ -54,7 +54,7 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
 	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(poll.Number), ByArea: poll.Options.Counting == rules.ByOwner}
-	lists, err := ballot.PublishLists(read, false, func(v ballot.ListedVoter) {
+	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
 	})
 	if err != nil {

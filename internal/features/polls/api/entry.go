@@ -65,7 +65,7 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 // EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person
 // enters the same.
 func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[SheetResult], error) {
-	m, err := h.loadForEntry(ctx, in.Number)
+	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) 
 
 // SetAside records that a paper ballot does not count, and why.
 func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ballot.Sheet], error) {
-	m, err := h.loadForEntry(ctx, in.Number)
+	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func attachmentIDs(files []string, signed string) []string {
 
 // MarkSigned records that a voter signed for the receipt of a ballot paper.
 func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {
-	if _, err := h.loadForEntry(ctx, in.Number); err != nil {
+	if _, err := h.loadForBallotEntry(ctx, in.Number); err != nil {
 		return nil, err
 	}
 	return &rest.Done{}, h.Store.MarkSigned(ctx, in.Number, in.Body.Voter, h.Clock.Mapping().Case)

@@ -33,11 +33,11 @@ func (h *Handlers) Module() module.Module {
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
-			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckAttachmentAccess,
+			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("votes", h.Access.FollowsBoard(role, procedure.Polls))
+			return module.MenuEntry("votes", h.Access.FollowsBoard(role, procedure.Polls))
 		},
 		Checks: []module.Check{
 			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) { return h.Store.HeldPolls(ctx) }, reportHeldPolls),

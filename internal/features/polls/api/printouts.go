@@ -88,10 +88,10 @@ func (h *Handlers) documents() []document.Kind {
 	voter := printedVoter{No: "0001", Names: []string{"示例-陈一"}, Address: "1号楼1单元101室", Area: "80.00"}
 	code, _ := document.QRCode("示例", 36) // only a long text fails
 	return []document.Kind{
-		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.printLetters,
+		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.issuePrintedLetters,
 			printedLetter{voter, "0000-0000-0000-0000", "https://vote.example.cn/v", code}),
-		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.printSheets, printedSheet{voter, code}),
-		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.printVisits,
+		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets, printedSheet{voter, code}),
+		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
 			printedBuilding{"1 号楼", 1, []printedVisit{{voter, "13900000000"}}}),
 		h.defineTallySheet(),
 	}
@@ -195,7 +195,7 @@ func describeVoter(v ballot.Voter) printedVoter {
 }
 
 // issuePrintedLetters returns the template data of the voters' letters with their voting codes, and records who took the codes.
-func (h *Handlers) printLetters(ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter) ([]printedLetter, error) {
+func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter) ([]printedLetter, error) {
 	letters, err := h.issueLetters(ctx, m, LettersInput{Building: f.Building, Silent: f.Silent}, voters)
 	if err != nil {
 		return nil, err
@@ -212,7 +212,7 @@ func (h *Handlers) printLetters(ctx context.Context, m loadedPoll, f ballot.Vote
 }
 
 // buildPrintedSheets returns the template data of the voters' ballot papers.
-func (h *Handlers) printSheets(_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) ([]printedSheet, error) {
+func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) ([]printedSheet, error) {
 	out := make([]printedSheet, len(voters))
 	for i, v := range voters {
 		code, err := document.QRCode(m.poll.Number+"#"+v.No, 24)
@@ -225,7 +225,7 @@ func (h *Handlers) printSheets(_ context.Context, m loadedPoll, _ ballot.VoterFi
 }
 
 // buildVisitLists returns the template data of the door-to-door lists, one for each building.
-func (h *Handlers) printVisits(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
+func (h *Handlers) buildVisitLists(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
 		visits := make([]printedVisit, len(b.Lines))
 		for i, v := range b.Lines {

@@ -42,14 +42,14 @@ func (g *guessLimiter) countWrongCode(from netip.Prefix, now time.Time) (wait ti
 		return wait
 	}
 	if !known && len(g.clearsAt) >= guessAddresses {
-		g.sweep(now)
+		g.evictAddresses(now)
 	}
 	g.clearsAt[from] = forgotten.Add(guessEvery)
 	return 0
 }
 
-// sweep drops the addresses that have their full burst again, and all addresses if the map is still full.
-func (g *guessLimiter) sweep(now time.Time) {
+// evictAddresses drops the addresses that have their full burst again, and all addresses if the map is still full.
+func (g *guessLimiter) evictAddresses(now time.Time) {
 	maps.DeleteFunc(g.clearsAt, func(_ netip.Prefix, forgotten time.Time) bool { return !forgotten.After(now) })
 	if len(g.clearsAt) >= guessAddresses {
 		clear(g.clearsAt)

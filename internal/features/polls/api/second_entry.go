@@ -25,14 +25,14 @@ const sampledSheets = 50
 func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
-	if err := h.updateSecondEntry(ctx, m.kase, m.poll, true); err != nil {
+	if err := h.signalSecondEntryTask(ctx, m.kase, m.poll, true); err != nil {
 		h.Logger.WarnContext(ctx, "the task of the second entry is not up to date", "case", m.poll.Number, "error", err)
 	}
 }
 
 // signalSecondEntryTask signals the workflow to open, move or close the task for second entries, according to the sheets that
 // wait. With justEntered it allows for an open task that is not recorded yet.
-func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
+func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
 	}

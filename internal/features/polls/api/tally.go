@@ -98,14 +98,14 @@ func (h *Handlers) defineTallySheet() document.Kind {
 			case p.Result == nil:
 				return []document.Document[tallySheet]{{WaitsFor: "表决截止并计票以后"}}, nil
 			}
-			read := func(ctx context.Context) (tallySheet, error) { return h.readTally(ctx, c.Number) }
+			read := func(ctx context.Context) (tallySheet, error) { return h.buildTallySheet(ctx, c.Number) }
 			return []document.Document[tallySheet]{{At: p.Result.At, Data: read}}, nil
 		}})
 }
 
 // buildTallySheet returns the template data of the tally sheet. It takes them from Board, which leaves out the areas that the
 // session may not read.
-func (h *Handlers) readTally(ctx context.Context, number string) (tallySheet, error) {
+func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallySheet, error) {
 	board, err := h.Board(ctx, &PollPath{Number: number})
 	if err != nil {
 		return tallySheet{}, err

@@ -61,7 +61,7 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
-	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.updateSecondEntry(ctx, kase, p, false))
+	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
 }
 
 // remindToPrintLetters reminds the organiser when the notice is published, shortly before the vote opens, and when it has opened.

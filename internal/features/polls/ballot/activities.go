@@ -167,7 +167,7 @@ func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 		return err
 	}
 	return c.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
-		roll, lines, err := countLines(iterateRollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
+		roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
 		if err != nil {
 			yield(Voter{}, err)
 			return
@@ -296,7 +296,7 @@ func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 // official platform it uses the certified result. It first closes a ledger that is still open for paper ballots. A refusal is
 // returned in Why.
 func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
-	t, err := c.count(ctx, number)
+	t, err := c.countAndSaveResult(ctx, number)
 	if err != nil {
 		t = Tally{}
 		t.Why, err = splitRefusal(err)
@@ -306,7 +306,7 @@ func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 
 // countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted already it
 // returns the stored result.
-func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
+func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return Tally{}, err

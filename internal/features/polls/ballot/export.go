@@ -289,7 +289,7 @@ func (e *exporter) writeLists(ctx context.Context, r Reader, number string, sign
 	read := func(after string, limit int) ([]CountedVoter, error) {
 		return r.CountedVoters(ctx, number, after, limit)
 	}
-	l, err := PublishLists(read, signed, func(v ListedVoter) {
+	l, err := BuildLists(read, signed, func(v ListedVoter) {
 		line.Listed = v
 		e.writeLine(&line)
 	})

@@ -51,7 +51,7 @@ type Lists struct {
 
 // BuildLists builds the two public lists of a sealed vote, and stores nothing. read returns a page of voters in roll order; each
 // receives the lines of the first list. With signed, those lines say who signed for a ballot paper.
-func PublishLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
+func BuildLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
 	var l Lists
 	sum := sha256.New()
 	heads, area := edwards25519.NewScalar(), edwards25519.NewScalar()

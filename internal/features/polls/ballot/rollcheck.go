@@ -48,7 +48,7 @@ func (k *checker) addCurrentLines() {
 
 // readRows parses every row of the file into a draft, and rejects rows that are invalid or contradict each other.
 func (k *checker) readRows() {
-	k.places().Read(k.Table)
+	k.addressColumns().Read(k.Table)
 	if k.Counting == rules.ByOwner {
 		k.mergeOwnerRows()
 		k.splitParking()
@@ -63,7 +63,7 @@ func (k *checker) readRows() {
 		r.readRow()
 		k.drafts = append(k.drafts, r.draft)
 	}
-	k.compareLines()
+	k.rejectConflictingLines()
 }
 
 // buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the
@@ -117,7 +117,7 @@ type rowReader struct {
 	draft *draft
 }
 
-func (r rowReader) get(f field) string { return r.text(r.draft.row, f) }
+func (r rowReader) fieldText(f field) string { return r.text(r.draft.row, f) }
 
 func (r rowReader) cell(f field) *table.Cell { return &r.draft.row.Cells[r.at[f]] }
 
@@ -135,12 +135,12 @@ var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-"
 // readRow fills the draft's line from its row, and rejects the row for each invalid field.
 func (r rowReader) readRow() {
 	l := &r.draft.line
-	r.readPlace()
-	l.Buyer, l.Contact, l.Guardian = r.get(fieldBuyer), r.get(fieldContact), r.get(fieldGuardian)
-	if l.Voter = r.get(fieldVoter); l.Voter == selfName {
+	r.readAddress()
+	l.Buyer, l.Contact, l.Guardian = r.fieldText(fieldBuyer), r.fieldText(fieldContact), r.fieldText(fieldGuardian)
+	if l.Voter = r.fieldText(fieldVoter); l.Voter == selfName {
 		l.Voter = "" // joint owners have still to choose their voter
 	}
-	l.Developer = r.get(fieldDeveloper) == table.Yes
+	l.Developer = r.fieldText(fieldDeveloper) == table.Yes
 	if r.Counting == rules.ByResident {
 		r.require(fieldIDs)
 	}
@@ -160,10 +160,10 @@ func (r rowReader) readRow() {
 	r.checkHolding()
 }
 
-// readPlace reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
-func (r rowReader) readPlace() {
+// readAddress reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
+func (r rowReader) readAddress() {
 	l, row := &r.draft.line, r.draft.row
-	p := r.places().Of(row)
+	p := r.addressColumns().Of(row)
 	l.Building, l.Stair, l.Floor, l.Room = p.Building, p.Stair, p.Floor, p.Room
 	if r.Counting == rules.ByOwner {
 		l.Use = parseUse(r.require(fieldUse))
@@ -175,7 +175,7 @@ func (r rowReader) readPlace() {
 		}
 	}
 	r.require(fieldBuilding)
-	switch l.Code = hyphens.Replace(r.get(fieldCode)); {
+	switch l.Code = hyphens.Replace(r.fieldText(fieldCode)); {
 	case l.Code != "":
 	case r.Has[r.at[fieldCode]] && !r.Corrected:
 		r.require(fieldCode)
@@ -196,8 +196,8 @@ func (k *checker) numbersRoomsByFloor() bool {
 		floors[p] = floor
 		return there && first != floor
 	}
-	return (!k.Has[k.at[fieldCode]] || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(placeOf(d.line)) }) ||
-		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.places().Of(row)) }))
+	return (!k.Has[k.at[fieldCode]] || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
+		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.addressColumns().Of(row)) }))
 }
 
 // generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
@@ -205,7 +205,7 @@ func (k *checker) generateCode(l Line) string {
 	var parts []string
 	room := l.Room
 	if k.byFloor {
-		room = placeOf(l).Door()
+		room = addressOf(l).Door()
 	}
 	for _, part := range []string{l.Building, l.Stair, room} {
 		for _, word := range []string{"号楼", "号", "楼", "幢", "栋", "座", "单元", "室"} {
@@ -234,7 +234,7 @@ func (k *checker) generateCode(l Line) string {
 // row is ambiguous it asks the user, and writes the answer into the row.
 func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
-	word, text := r.get(fieldDelivered), r.get(fieldHandover)
+	word, text := r.fieldText(fieldDelivered), r.fieldText(fieldHandover)
 	if word == "" && !r.draft.line.Developer {
 		word = r.spec.Columns[column].Meaning(text)
 	}

@@ -103,7 +103,7 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 var homeFields = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
 
 // addressColumns returns the column indexes of the parts of an address.
-func (l layout) places() roll.Places {
+func (l layout) addressColumns() roll.Places {
 	return roll.Places{Estate: l.at[fieldEstate], Building: l.at[fieldBuilding], Stair: l.at[fieldStair], Floor: l.at[fieldFloor], Room: l.at[fieldRoom],
 		Address: l.at[fieldAddress], Exact: true}
 }

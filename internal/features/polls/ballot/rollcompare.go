@@ -11,23 +11,23 @@ import (
 
 // rejectConflictingLines finds which owners are the same person, and rejects duplicates, inconsistent buyer keys and minors who
 // cannot vote. Rejected lines are compared too, so that all duplicates show.
-func (k *checker) compareLines() {
+func (k *checker) rejectConflictingLines() {
 	codes := firstSeen{}
 	for i, d := range k.drafts {
 		if first := codes.add(d.line.Code, i); first >= 0 {
 			k.rejectDraft(d, k.codeField(d), "与%s重复", k.drafts[first].row.At())
 		}
 	}
-	k.compareHomes()
+	k.rejectDuplicateHomes()
 	k.identifyPeople()
 	switch k.Counting {
 	case rules.ByOwner:
-		k.compareBuyers()
+		k.checkBuyerKeys()
 		k.checkGuardians()
 	case rules.ByHousehold:
 		k.checkAges()
 	case rules.ByResident:
-		k.compareResidents()
+		k.rejectDuplicateResidents()
 		k.checkAges()
 	}
 }
@@ -55,21 +55,21 @@ func (s firstSeen) add(text string, i int) int {
 	return -1
 }
 
-// placeOf returns the address of a line's home. The code stands in for a missing room.
-func placeOf(l Line) identity.Place {
+// addressOf returns the address of a line's home. The code stands in for a missing room.
+func addressOf(l Line) identity.Place {
 	if l.Room == "" {
 		return identity.Place{Building: l.Building, Stair: l.Stair, Room: l.Code}
 	}
 	return identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}
 }
 
-// compareHomes rejects homes that are listed under two codes: their area would count twice, or the household would vote twice. In
+// rejectDuplicateHomes rejects homes that are listed under two codes: their area would count twice, or the household would vote twice. In
 // a roll of residents it only unifies the spelling of each building, because turnout is shown by building.
-func (k *checker) compareHomes() {
-	homes := roll.Homes{Table: k.Table, Places: k.places(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
+func (k *checker) rejectDuplicateHomes() {
+	homes := roll.Homes{Table: k.Table, Places: k.addressColumns(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
 	placed := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Building == "" })
 	for _, d := range placed {
-		homes.All = append(homes.All, &roll.Home{Place: placeOf(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
+		homes.All = append(homes.All, &roll.Home{Place: addressOf(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
 	}
 	if k.Counting == rules.ByResident {
 		homes.NameBuildings()
@@ -81,8 +81,8 @@ func (k *checker) compareHomes() {
 	}
 }
 
-// compareResidents rejects residents who are listed twice, and so would vote twice.
-func (k *checker) compareResidents() {
+// rejectDuplicateResidents rejects residents who are listed twice, and so would vote twice.
+func (k *checker) rejectDuplicateResidents() {
 	people := firstSeen{}
 	for i, d := range k.drafts {
 		if !hasAllOwnerIDs(d.line) || len(d.line.Owners) == 0 {
@@ -96,7 +96,7 @@ func (k *checker) compareResidents() {
 
 // checkBuyerKeys rejects lines whose buyer key does not match their owners. A key too many splits one buyer into two heads, a key
 // too few makes two buyers one (最高法建筑物区分所有权解释第九条). The developer's units are one head whatever their keys.
-func (k *checker) compareBuyers() {
+func (k *checker) checkBuyerKeys() {
 	keyed, keyless, first := 0, 0, -1
 	for i, d := range k.drafts {
 		switch {

@@ -17,7 +17,7 @@ var shareInName = regexp.MustCompile(`[0-9][%％]`)
 
 // readOwners reads the names with their ids and shares, one for each name. An unsold home needs no name: it is the developer's.
 func (r rowReader) readOwners() {
-	switch text := r.get(fieldNames); {
+	switch text := r.fieldText(fieldNames); {
 	case r.draft.line.Developer && (text == "" || text == unsoldName):
 		return
 	case text == unsoldName:
@@ -29,9 +29,9 @@ func (r rowReader) readOwners() {
 	case r.require(fieldNames) == "":
 		return
 	}
-	numbers, why := identity.ReadNumbers(r.get(fieldIDs))
+	numbers, why := identity.ReadNumbers(r.fieldText(fieldIDs))
 	shares := r.readShareTexts()
-	names := []string{r.get(fieldNames)}
+	names := []string{r.fieldText(fieldNames)}
 	if r.Counting == rules.ByOwner {
 		var more []string
 		names, more = identity.ReadNames(names[0], max(len(numbers), len(shares)))
@@ -101,7 +101,7 @@ func (r rowReader) checkHolding() {
 		return
 	}
 	joint := len(l.Owners) > 1
-	switch r.get(fieldHolding) {
+	switch r.fieldText(fieldHolding) {
 	case "单独":
 		if joint {
 			r.reject(fieldHolding, "单独所有却有 %d 名业主", len(l.Owners))

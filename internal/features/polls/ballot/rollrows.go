@@ -46,7 +46,7 @@ func (k *checker) mergeOwnerRows() {
 
 // homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
 func (k *checker) homeKey(row *table.Row) string {
-	p, code := k.places().Of(row), hyphens.Replace(k.text(row, fieldCode))
+	p, code := k.addressColumns().Of(row), hyphens.Replace(k.text(row, fieldCode))
 	if code == "" && p.Room == "" {
 		return ""
 	}

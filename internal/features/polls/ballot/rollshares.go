@@ -50,7 +50,7 @@ func parseShare(share string) (num, den string) {
 
 // readShareTexts returns the shares as they are written, one for each owner.
 func (r rowReader) readShareTexts() []string {
-	text := r.get(fieldShares)
+	text := r.fieldText(fieldShares)
 	if text == "" {
 		return nil
 	}

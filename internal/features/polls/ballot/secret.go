@@ -115,7 +115,9 @@ func normalizeCodeRune(r rune) rune {
 
 // People returns the key for the digests of the people on a poll's roll. Each poll has its own, so rolls cannot be
 // linked.
-func (s Secret) People(number string) identity.Key { return identity.Key(seal.Key(s).People(number)) }
+func (s Secret) People(number string) identity.Key {
+	return identity.Key(seal.Key(s).RollFingerprintKey(number))
+}
 
 // Origin returns the first line of the checkpoints of a poll, and the name under which they are signed.
 func Origin(number string) string { return "gongzhi/" + number }

@@ -177,7 +177,7 @@ func (s *shelf) count(t *testing.T, k *ballot.Checkpointer) {
 		read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 			return s.CountedVoters(t.Context(), number, after, limit)
 		}
-		lists, err := ballot.PublishLists(read, false, func(ballot.ListedVoter) {})
+		lists, err := ballot.BuildLists(read, false, func(ballot.ListedVoter) {})
 		require.NoError(t, err)
 		text = ballot.CloseLists(text, lists.Fingerprint)
 	}

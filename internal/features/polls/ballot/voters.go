@@ -43,7 +43,7 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 			}
 		}
 	}
-	roll, again, err := countLines(each, len(lines), o)
+	roll, again, err := groupLinesIntoHeads(each, len(lines), o)
 	if err != nil {
 		return nil, rules.Weight{}, nil, err
 	}
@@ -58,9 +58,9 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 	return voters, roll.Total, roll.Excluded, nil
 }
 
-// countLines groups the n lines of a roll, given in roll order, into heads. It also returns the lines for a second pass, reduced
+// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into heads. It also returns the lines for a second pass, reduced
 // to the fields that newVoter needs.
-func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
+func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
 	units := make([]rules.RollUnit, 0, n)
 	var kept packedLines
 	kept.all.Grow(n * typicalPackedSize)

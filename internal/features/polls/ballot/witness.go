@@ -67,7 +67,7 @@ func (c Courier) sendPoll(ctx context.Context, number string) error {
 	_, err := retry.Loop[sending]{
 		Policy: witnessRetries, Now: c.Now, Timeout: sendTimeout,
 		Claim: func(ctx context.Context, now, until time.Time) ([]sending, error) {
-			return c.claim(ctx, number, now, until)
+			return c.claimDueSendings(ctx, number, now, until)
 		},
 		History:     func(s sending) retry.History { return retry.History{Failures: s.before.Failures} },
 		Destination: func(s sending) string { return s.to.Name },
@@ -79,8 +79,8 @@ func (c Courier) sendPoll(ctx context.Context, number string) error {
 	return err
 }
 
-// claim leases the deliveries of a poll's last checkpoint that are due.
-func (c Courier) claim(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
+// claimDueSendings leases the deliveries of a poll's last checkpoint that are due.
+func (c Courier) claimDueSendings(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return nil, err

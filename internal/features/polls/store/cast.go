@@ -301,7 +301,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 // MarkSigned records that a voter signed for a ballot paper or opened the page with the code, and updates the running sums. It is
 // idempotent, and refused after the close.
 func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error {
-	old, err := takeVoter[voterRow](w.db.Read(ctx), number, voter)
+	old, err := loadVoterRow[voterRow](w.db.Read(ctx), number, voter)
 	if err == nil && old.Signed {
 		return nil // every further look at the page: no lock
 	}
@@ -318,7 +318,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err := row.checkVotingWindow(row.notBeforeLastLeaf(now)); err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
 			return err // sheets are handed out, and signed for, before the window too
 		}
-		v, err := takeVoter[voterRow](tx, number, voter)
+		v, err := loadVoterRow[voterRow](tx, number, voter)
 		if err != nil || v.Signed {
 			return err
 		}

@@ -124,7 +124,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 		read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 			return readCountedVoters(tx, p.Number, after, limit)
 		}
-		lists, err := ballot.PublishLists(read, terms.Rule.Silent == rules.SilentAbstains, func(ballot.ListedVoter) {})
+		lists, err := ballot.BuildLists(read, terms.Rule.Silent == rules.SilentAbstains, func(ballot.ListedVoter) {})
 		if err != nil {
 			return err
 		}

@@ -75,7 +75,7 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 		if result.Error != nil {
 			return fmt.Errorf("decide about the gap: %w", result.Error)
 		}
-		return p.audit(tx, "缺少记录的表决继续收票", record.AuditChange{Name: "理由", After: reason})
+		return p.writeAuditEntry(tx, "缺少记录的表决继续收票", record.AuditChange{Name: "理由", After: reason})
 	})
 }
 

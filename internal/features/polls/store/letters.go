@@ -27,7 +27,7 @@ type letterRow struct {
 
 func (letterRow) TableName() string { return "poll_letters" }
 
-func (r letterRow) run() (ballot.LetterRun, error) {
+func (r letterRow) toLetterRun() (ballot.LetterRun, error) {
 	return ballot.LetterRun{
 		N: r.N, By: r.ByUser, Name: r.ByName, At: db.Moment(r.At), Building: r.Building, Silent: r.Silent, First: r.FirstNo, Last: r.LastNo,
 		Letters: r.Letters,
@@ -66,7 +66,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 
 // LetterRuns lists the runs of letters, newest first.
 func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error) {
-	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.run)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.toLetterRun)
 }
 
 // Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.

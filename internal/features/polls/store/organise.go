@@ -27,7 +27,7 @@ func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.V
 			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
 		}
 		p.Days = text
-		return p.audit(tx, "选定表决日期", record.AuditChange{Name: "表决日期", After: days.First.String() + " 至 " + days.Last.String()})
+		return p.writeAuditEntry(tx, "选定表决日期", record.AuditChange{Name: "表决日期", After: days.First.String() + " 至 " + days.Last.String()})
 	})
 }
 
@@ -49,7 +49,7 @@ func (w *Writer) NameCanvassers(ctx context.Context, number string, people []bal
 			return err
 		}
 		p.Canvassers = text
-		return p.audit(tx, "指定入户人员", record.AuditChange{Name: "入户人员", Before: canvasserNames(before.Canvassers), After: canvasserNames(people)})
+		return p.writeAuditEntry(tx, "指定入户人员", record.AuditChange{Name: "入户人员", Before: canvasserNames(before.Canvassers), After: canvasserNames(people)})
 	})
 }
 
@@ -61,7 +61,7 @@ func canvasserNames(people []ballot.Canvasser) string {
 	return strings.Join(names, "、")
 }
 
-func (r pollRow) audit(tx *gorm.DB, what string, change record.AuditChange) error {
+func (r pollRow) writeAuditEntry(tx *gorm.DB, what string, change record.AuditChange) error {
 	terms, err := r.terms()
 	if err != nil {
 		return err

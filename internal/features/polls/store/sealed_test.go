@@ -29,7 +29,7 @@ func testPollSealed(t *testing.T, b bundle) {
 	_, err = b.ClosePoll(t.Context(), poll, at(closes))
 	require.NoError(t, err)
 	var voters []ballot.ListedVoter
-	lists, err := ballot.PublishLists(func(after string, _ int) ([]ballot.CountedVoter, error) {
+	lists, err := ballot.BuildLists(func(after string, _ int) ([]ballot.CountedVoter, error) {
 		return b.CountedVoters(t.Context(), poll, after, 0)
 	},
 		false, func(v ballot.ListedVoter) { voters = append(voters, v) })

@@ -148,7 +148,7 @@ func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit i
 
 // Voter finds a voter by number.
 func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, error) {
-	row, err := takeVoter[voterWithPerson](selectVotersWithPersons(r.db.Read(ctx)), number, no)
+	row, err := loadVoterRow[voterWithPerson](selectVotersWithPersons(r.db.Read(ctx)), number, no)
 	if err != nil {
 		return ballot.Voter{}, err
 	}
@@ -160,7 +160,7 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 }
 
 // loadVoterRow reads one voter's row, or returns errNoVoter.
-func takeVoter[R voterRow | voterWithPerson](q *gorm.DB, number, no string) (R, error) {
+func loadVoterRow[R voterRow | voterWithPerson](q *gorm.DB, number, no string) (R, error) {
 	return db.One[R](q.Where("poll = ? AND no = ?", number, no), "the voter", errNoVoter(no))
 }
 

@@ -107,7 +107,7 @@ func (w *Writer) SetAside(
 		if !p.takesSheets() {
 			return db.Conflict(ballot.CodeOver, "表决还没有开始，或者已经开票，不能再登记")
 		}
-		if _, err := takeVoter[voterRow](tx, number, voter); err != nil {
+		if _, err := loadVoterRow[voterRow](tx, number, voter); err != nil {
 			return err
 		}
 		people, err := w.rolls.Roll(tx, number)
@@ -129,7 +129,7 @@ func (w *Writer) SetAside(
 		if err := saveSheet(tx, people, number, doc); err != nil {
 			return err
 		}
-		return p.audit(tx, "登记不计入的表决票", record.AuditChange{Name: "第 " + voter + " 号", After: reason})
+		return p.writeAuditEntry(tx, "登记不计入的表决票", record.AuditChange{Name: "第 " + voter + " 号", After: reason})
 	})
 	return doc.Sheet, err
 }

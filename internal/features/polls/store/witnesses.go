@@ -23,7 +23,7 @@ type witnessRow struct {
 
 func (witnessRow) TableName() string { return "poll_witnesses" }
 
-func (r witnessRow) sent() (ballot.Sent, error) {
+func (r witnessRow) toSent() (ballot.Sent, error) {
 	s := ballot.Sent{Witness: r.Witness, Size: r.Size, Failures: r.Failures, Reason: r.Reason, Next: db.Moment(r.Next)}
 	if r.Sent != 0 {
 		s.At = new(db.Moment(r.Sent))
@@ -38,7 +38,7 @@ func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
 
 // Sendings returns the delivery state of a poll's checkpoints for each witness.
 func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, error) {
-	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("witness"), "what witnesses have", witnessRow.sent)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("witness"), "what witnesses have", witnessRow.toSent)
 }
 
 // FailedSendings returns the failing deliveries to witnesses, with their reasons, by poll.
@@ -51,7 +51,7 @@ func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, 
 	}
 	failed := map[string][]ballot.Sent{}
 	for _, row := range rows {
-		s, _ := row.sent()
+		s, _ := row.toSent()
 		failed[row.Poll] = append(failed[row.Poll], s)
 	}
 	return failed, nil

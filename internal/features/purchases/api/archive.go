@@ -43,7 +43,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 	part := words.offer
 	page := cases.CasePage(c.Number, "")
 	for round, rounds := 1, 1; round <= rounds; round++ {
-		offers, err := s.caseOffers(ctx, &offersInput{CasePath: rest.CasePath{Number: c.Number}, Round: round})
+		offers, err := s.getCaseOffers(ctx, &offersInput{CasePath: rest.CasePath{Number: c.Number}, Round: round})
 		if err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 
 // archiveUnopenedOffers lists the offers of a round that has ended without an opening, by time and fingerprint only.
 func (s *Service) archiveUnopenedOffers(ctx context.Context, c record.Case, round int, part string, list *cases.Archive) error {
-	v, err := s.loadOpenedOffers(ctx, c.Number, round)
+	v, err := s.loadVisibleOffers(ctx, c.Number, round)
 	if err != nil || v.last.No == 0 {
 		return err
 	}
@@ -148,7 +148,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
-	letters, err := s.caseLetters(ctx, &rest.CasePath{Number: c.Number})
+	letters, err := s.listCaseLetters(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}
@@ -240,7 +240,7 @@ func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cas
 		list.Add("合同台账", cases.ArchiveFile{Name: name, What: "条款和全部登记", At: h.book.Entries[0].At, Link: link, Label: oneLine(name), Content: textFile(bookLines(h, place)...)})
 		for _, e := range h.book.Entries {
 			if e.Work == nil { // records of service are many, and stand in the book
-				list.Add("合同台账", cases.ArchiveFile{Name: h.book.What(e), What: h.book.Line(e, place), At: e.At, Link: link, Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, h.book.What(e))})
+				list.Add("合同台账", cases.ArchiveFile{Name: h.book.EntryTitle(e), What: h.book.DescribeEntry(e, place), At: e.At, Link: link, Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, h.book.EntryTitle(e))})
 			}
 		}
 	}
@@ -264,7 +264,7 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 	}
 	lines = append(lines, "")
 	for _, e := range b.Entries {
-		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, b.What(e), b.Line(e, place))+procedure.DescribeDoubts(e.Warnings))
+		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+procedure.DescribeDoubts(e.Warnings))
 	}
 	if b.Broken > 0 {
 		lines = append(lines, fmt.Sprintf("第 %d 笔在数据库里被改动过，它和以后的登记没有列出。", b.Broken))

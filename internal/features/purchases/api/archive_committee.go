@@ -16,7 +16,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 	if s.Hooks[c.Kind].Standings == nil {
 		return nil
 	}
-	evaluation, err := s.caseEvaluation(ctx, &rest.CasePath{Number: c.Number})
+	evaluation, err := s.getCaseEvaluation(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}

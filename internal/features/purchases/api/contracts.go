@@ -251,14 +251,14 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		h.may = ContractRights{}
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
-		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Earned: b.Earned(), Termination: b.Termination(), Freed: b.Released(), Rejected: b.Rejected()}
+		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Overpayment(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
+		Terminable: b.Terminable(), Earned: b.EarnedAdvance(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected()}
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}
 	for _, f := range b.Funds {
 		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
-			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.Drawn(f.Year)})
+			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.DrawnFrom(f.Year)})
 		}
 	}
 	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
@@ -269,7 +269,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
 	}
 	for _, e := range slices.Backward(b.Entries) {
-		line := ContractLine{Seq: e.Seq, What: b.What(e), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
+		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
 			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
 		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
 			line.What = "复核合同"

@@ -60,7 +60,7 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 		return s.checkVoid(ctx, b, hooks)
 	}
 	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.Balances[contracts.Open] == 0 && b.Terminable() {
-		taken, err := hooks.TakenOver(ctx, b.Case, b.Booked(b.CutShort()))
+		taken, err := hooks.TakenOver(ctx, b.Case, b.BookedMilestone(b.LastReducedMilestone()))
 		if err != nil {
 			return err
 		}
@@ -78,7 +78,7 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 
 // checkVoid refuses to void a book while its case states something that only this book can correct.
 func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
-	for _, e := range slices.Backward(b.Standing()) {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
 			continue
 		}

@@ -19,7 +19,7 @@ func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	number := "XW-ZR-2026-014"
 	_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-01", To: "XW-02", Merge: true})
 	require.NoError(t, err)
-	w.App.Access.Forget()
+	w.App.Access.InvalidateCache()
 
 	clerk := w.As("street2")
 	made := servertest.Read[purchaseapi.ContractView](t, clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number})))

@@ -49,7 +49,7 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 				return nil, err
 			}
 			// A book from before the signing was possible is that of a cancelled contract.
-			if signed != nil && !slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Of(c.Number) && !o.Signed.Before(signed.Earliest) }) {
+			if signed != nil && !slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) && !o.Signed.Before(signed.Earliest) }) {
 				list = append(list, ContractAwaited{c.Number, contracts.FromPurchase(c.Number, *signed), signed.Earliest == signed.Signed})
 			}
 		}
@@ -140,7 +140,7 @@ func (s *Service) ledgerStep(ctx context.Context, number, label string) (*cases.
 // findContractID returns the id of the contract in force of a case, or "".
 func (s *Service) findContractID(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
-	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) }); i >= 0 {
+	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) }); i >= 0 {
 		return all[i].ID, err
 	}
 	return "", err

@@ -134,7 +134,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
 		return err
 	}
-	known, err := s.ownSupplier(ctx, owner.ID)
+	known, err := s.loadDealtSupplier(ctx, owner.ID)
 	if procedure.AsError(err) != nil {
 		return nil
 	}

@@ -180,7 +180,7 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		}
 		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
 		require.NoError(t, err)
-		w.App.Access.Forget()
+		w.App.Access.InvalidateCache()
 		require.Contains(t, servertest.RefusedWith(t, register("street", "HT-2", "0101"), 422, rules.CodePurchaseSplit).Detail, "HT-1")
 	}
 }

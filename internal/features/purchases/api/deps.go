@@ -79,7 +79,7 @@ func (s *Service) Module() module.Module {
 			NoticeText: s.printedText, MarkNotices: s.markNotices},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("contracts", slices.Contains(serviceRecordRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
+			return module.MenuEntry("contracts", slices.Contains(serviceRecordRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
 		},
 	}
 }

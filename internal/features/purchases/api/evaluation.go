@@ -54,7 +54,7 @@ type meeting struct {
 var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
 // loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if there can be none.
-func (s *Service) loadMeeting(ctx context.Context, c record.Case) (meeting, error) {
+func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
 		return meeting{}, errNoEvaluation
@@ -100,7 +100,7 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
 	}
-	m, err := s.loadMeeting(ctx, c)
+	m, err := s.loadCurrentEvaluation(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -114,7 +114,7 @@ func (s *Service) loadTypedReport(ctx context.Context, number string, form json.
 	if err != nil {
 		return meeting{}, cases.TypedForm{}, err
 	}
-	m, err := s.loadMeeting(ctx, c)
+	m, err := s.loadCurrentEvaluation(ctx, c)
 	if err != nil {
 		return m, cases.TypedForm{}, err
 	}
@@ -156,13 +156,13 @@ func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[Typed
 
 // getCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user who
 // may not see the score sheets.
-func (s *Service) caseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
+func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
 	none := rest.Answer(Evaluation{Members: []CommitteeMember{}, Signs: []purchasing.Sign{}})
 	c, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
 	if err != nil || slices.Contains(hidden, "sheets") {
 		return none, err
 	}
-	m, err := s.loadMeeting(ctx, c)
+	m, err := s.loadCurrentEvaluation(ctx, c)
 	if errors.Is(err, errNoEvaluation) {
 		return none, nil
 	}

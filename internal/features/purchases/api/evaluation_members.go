@@ -83,7 +83,7 @@ func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChan
 	_, err = s.Committees.ChangeMember(ctx, m.Meeting, name, func(member *committee.Member) error {
 		switch in.Body.Action {
 		case "ask":
-			return member.Ask(act, in.Body.Why)
+			return member.AskToReview(act, in.Body.Why)
 		case "replace":
 			return member.Replace(act, in.Body.Why)
 		case "reinstate":

@@ -108,7 +108,7 @@ func (s *Service) admitExpert(ctx context.Context, id string, proves func(*commi
 	if err != nil {
 		return v, err
 	}
-	if v.meeting, err = s.loadMeeting(ctx, c); err != nil {
+	if v.meeting, err = s.loadCurrentEvaluation(ctx, c); err != nil {
 		return v, err
 	}
 	if v.task, err = s.evaluationTask(ctx, v.meeting); err != nil {
@@ -135,7 +135,7 @@ func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
-	v, err := s.admitExpert(ctx, id, func(m *committee.Member) bool { return m.Opens(secret) })
+	v, err := s.admitExpert(ctx, id, func(m *committee.Member) bool { return m.MatchesSecret(secret) })
 	if err != nil {
 		return expertPage{}, err
 	}
@@ -170,7 +170,7 @@ func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVi
 // to this browser.
 func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	secret, cookie := form.Line("secret"), browserCookie(g)
-	opens := func(m *committee.Member) bool { return m.Opens(secret) }
+	opens := func(m *committee.Member) bool { return m.MatchesSecret(secret) }
 	v, err := s.admitExpert(ctx, g.Param("id"), opens)
 	if err != nil {
 		return expertPage{}, err

@@ -89,7 +89,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 		row := &page.Bidders[i]
 		row.Finals = describeFinalPrices(finals, identity.Firm{Name: b.Name, Code: b.Code})
 		if o, online := findOffer(offers, b.Name, b.Code); online {
-			row.showOffer(o, fmt.Sprintf("%s/files/%d", v.path(), i+1))
+			row.setOffer(o, fmt.Sprintf("%s/files/%d", v.path(), i+1))
 		}
 		var saved []string
 		if at := slices.IndexFunc(v.member.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == b.Label }); at >= 0 {
@@ -106,7 +106,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 			row.Cells = append(row.Cells, cell)
 		}
 	}
-	page.Signs, err = s.storedSigns(ctx, v.meeting)
+	page.Signs, err = s.findSignsFromStoredForm(ctx, v.meeting)
 	return page, err
 }
 
@@ -133,7 +133,7 @@ func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines 
 }
 
 // setOffer copies an online offer into the bidder's row. files is the path under which its files are served.
-func (b *expertBidder) showOffer(o openedOffer, files string) {
+func (b *expertBidder) setOffer(o openedOffer, files string) {
 	b.Online, b.Project, b.Price, b.Statement = true, o.Project, rules.Yuan(o.Price), o.Statement
 	for _, l := range o.Lines {
 		b.Lines = append(b.Lines, l.Name+" "+rules.Yuan(l.Fen)+" 元")
@@ -144,7 +144,7 @@ func (b *expertBidder) showOffer(o openedOffer, files string) {
 }
 
 // findSignsFromStoredForm computes the signs of collusion among the bidders on the case's stored form.
-func (s *Service) storedSigns(ctx context.Context, m meeting) ([]purchasing.Sign, error) {
+func (s *Service) findSignsFromStoredForm(ctx context.Context, m meeting) ([]purchasing.Sign, error) {
 	form, err := s.Reader.CaseForm(ctx, m.Case)
 	if err != nil {
 		return nil, err

@@ -30,7 +30,7 @@ func (s *Service) lotsOf(ctx context.Context, c record.Case) ([]purchasing.Lot, 
 	return nil, nil
 }
 
-func (s *Service) caseLots(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]PurchaseLot], error) {
+func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]PurchaseLot], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -156,7 +156,7 @@ func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure
 }
 
 // listCasePlacements returns the notices of a visible case, each with where it was published outside.
-func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePlacements], error) {
+func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -190,7 +190,7 @@ func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.
 
 // recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the case.
 // Only the notice's publisher may. A repeated request completes what the first left undone.
-func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEntry]) (*rest.Reply[CasePlacements], error) {
+func (s *Service) recordPlacement(ctx context.Context, in *rest.CaseBody[PlacementEntry]) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -222,14 +222,14 @@ func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEn
 	switch repeated := slices.ContainsFunc(p.records, func(r placement.Placement) bool { return r.ID == entry.ID }); {
 	case repeated:
 	case old.Same(entry):
-		return s.casePlacements(ctx, &in.CasePath)
+		return s.listCasePlacements(ctx, &in.CasePath)
 	case placed && entry.Why == "":
 		return nil, procedure.Invalidf("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
 	}
 	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {
 		return nil, err
 	}
-	out, err := s.casePlacements(ctx, &in.CasePath)
+	out, err := s.listCasePlacements(ctx, &in.CasePath)
 	if err != nil {
 		return nil, err
 	}

@@ -92,7 +92,7 @@ type openedRounds struct {
 // loadVisibleOffers decrypts the opened offers of round no. With 0 it returns those that count now: of all rounds of an
 // extended call for projects, or of the last round of a purchase. A user who sees the case but neither conducts nor examines
 // it gets the state "none" and no error.
-func (s *Service) loadOpenedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
+func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -148,8 +148,8 @@ type offersInput struct {
 
 // getCaseOffers returns the offers that the user may read, with the former offers, password resets and final prices of their
 // rounds.
-func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
-	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)
+func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
+	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
 	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
 	if err != nil || v.State == "none" {
 		return rest.Answer(v), err
@@ -205,7 +205,7 @@ type offerFileInput struct {
 	File  int `path:"file" minimum:"1" doc:"its place in the offer"`
 }
 
-func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {
+func (s *Service) downloadOfferFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {
 	f, content, err := s.openOfferFile(ctx, in)
 	if err != nil {
 		return nil, err
@@ -216,7 +216,7 @@ func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stre
 // openOfferFile decrypts a file of an opened offer. For a user who may not read the offers, the file is not found.
 func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
 	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
-	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)
+	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
 	if err != nil {
 		return f, nil, err
 	}

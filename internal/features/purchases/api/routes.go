@@ -18,27 +18,27 @@ var (
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/cases/{number}/offers", "caseOffers", access.Sees, "供应商递交的响应文件", rest.Bind(s.caseOffers)),
-		rest.Get("/cases/{number}/offers/{offer}/files/{file}", "offerFile", openOffersPolicy, "下载响应文件", rest.Bind(s.offerFile)),
-		rest.Get("/cases/{number}/lots", "caseLots", access.Sees, "各采购包的进展", rest.Bind(s.caseLots)).
+		rest.Get("/cases/{number}/offers", "caseOffers", access.Sees, "供应商递交的响应文件", rest.Bind(s.getCaseOffers)),
+		rest.Get("/cases/{number}/offers/{offer}/files/{file}", "offerFile", openOffersPolicy, "下载响应文件", rest.Bind(s.downloadOfferFile)),
+		rest.Get("/cases/{number}/lots", "caseLots", access.Sees, "各采购包的进展", rest.Bind(s.listCaseLots)).
 			Described("不分包的办件没有采购包。每个包是一个办件，金额一律是分。"),
-		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.caseLetters)),
+		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.listCaseLetters)),
 		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", openOffersPolicy, "登记供应商的来函", rest.BindCommand(http.StatusCreated, s.registerLetter)),
 		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "按还没有提交的内容生成文书草稿", rest.Bind(s.draftDocument)).WithoutKey().
 			Described("什么也不保存。只有正在等待办理的环节有草稿。"),
-		rest.Get("/cases/{number}/evaluation", "caseEvaluation", access.Sees, "评审结果", rest.Bind(s.caseEvaluation)),
+		rest.Get("/cases/{number}/evaluation", "caseEvaluation", access.Sees, "评审结果", rest.Bind(s.getCaseEvaluation)),
 		rest.Post("/cases/{number}/evaluation", "computeEvaluation", access.Acts, "按正在填写的评审结果计算得分和排名", rest.Bind(s.computeEvaluation)).WithoutKey().
 			Described("什么也不保存。signs 是串通的迹象：送交时，表格的 signs 须按 key 写明每一项的 decision 和 reason。"),
 		rest.Post("/cases/{number}/evaluation/links", "inviteMember", access.Acts, "给评审人员发出打分链接", rest.Bind(s.inviteMember)).WithoutKey().
 			Described("链接只在这个回答里出现一次。再发一次，前一个作废。"),
 		rest.Post("/cases/{number}/evaluation/members", "changeMember", access.Acts, "收回链接、请评审人员复核、更换评审人员", rest.Once(s.changeMember)),
-		rest.Get("/cases/{number}/placements", "casePlacements", access.Sees, "采购公告在指定媒体的发布情况", rest.Bind(s.casePlacements)),
-		rest.Post("/cases/{number}/placements", "placeNotice", openOffersPolicy, "登记公告的发布情况", rest.Once(s.placeNotice)).
+		rest.Get("/cases/{number}/placements", "casePlacements", access.Sees, "采购公告在指定媒体的发布情况", rest.Bind(s.listCasePlacements)),
+		rest.Post("/cases/{number}/placements", "placeNotice", openOffersPolicy, "登记公告的发布情况", rest.Once(s.recordPlacement)).
 			Described("更正或者撤回须写明原因，原来的登记保留。办结以后也可以登记。"),
 		rest.Get("/suppliers", "suppliers", buyerPolicy, "供应商", rest.Bind(s.listSuppliers)),
-		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", buyerPolicy, "核实供应商的授权委托书", rest.Once(s.judgeMandate)),
-		rest.Get("/suppliers/{id}/mandates/{mandate}", "mandateFile", buyerPolicy, "下载供应商的授权委托书", rest.Bind(s.mandateFile)),
-		rest.Post("/suppliers/{id}/reset", "giveResetCode", buyerPolicy, "申请重设供应商的密码", rest.Bind(s.giveResetCode)).WithoutKey().
+		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", buyerPolicy, "核实供应商的授权委托书", rest.Once(s.reviewMandate)),
+		rest.Get("/suppliers/{id}/mandates/{mandate}", "mandateFile", buyerPolicy, "下载供应商的授权委托书", rest.Bind(s.downloadMandate)),
+		rest.Post("/suppliers/{id}/reset", "giveResetCode", buyerPolicy, "申请重设供应商的密码", rest.Bind(s.requestResetByID)).WithoutKey().
 			Described("只限和本单位往来过的供应商。重设码在第二个人同意以后才能用。"),
 		rest.Post("/supplier-resets", "requestSupplierReset", buyerPolicy, "按信用代码申请重设供应商的密码", rest.Bind(s.requestResetByCode)).WithoutKey().
 			Described("不论这个代码有没有注册，回答都一样。"),

@@ -105,7 +105,7 @@ func (s *Service) supplierPages() http.Handler {
 		{get, "/cg/:number/receipt", s.receiptPage, true},
 		{post, "/cg/:number/final/check", s.previewFinalPrice, true},
 		{post, "/cg/:number/final", s.submitFinalPrice, true},
-		{post, "/cg/:number/final/leave", s.leaveTalks, true},
+		{post, "/cg/:number/final/leave", s.leaveNegotiation, true},
 		{post, "/cg/:number/withdraw", s.withdrawOffer, true},
 		{post, "/cg/:number/letter", s.sendLetter, true},
 		{get, "/cg/:number/rounds", s.ownRoundsPage, true},

@@ -111,7 +111,7 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 
 // loadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
 // supplier is not found.
-func (s *Service) ownSupplier(ctx context.Context, id string) (k bidding.Known, err error) {
+func (s *Service) loadDealtSupplier(ctx context.Context, id string) (k bidding.Known, err error) {
 	d, err := s.ownDealings(ctx, id)
 	if err != nil {
 		return k, err

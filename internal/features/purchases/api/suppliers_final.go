@@ -119,7 +119,7 @@ func (s *Service) submitFinalPrice(ctx context.Context, v supplierVisit) (suppli
 }
 
 // leaveNegotiation stores, sealed, a supplier's statement that it leaves the negotiation instead of naming a final price.
-func (s *Service) leaveTalks(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) leaveNegotiation(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err

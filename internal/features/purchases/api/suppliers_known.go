@@ -102,8 +102,8 @@ type MandateVerdict struct {
 }
 
 // reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has replaced that mandate.
-func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
-	k, err := s.ownSupplier(ctx, in.ID)
+func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
+	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -115,8 +115,8 @@ func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Rep
 	return rest.Answer(knownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
 
-func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
-	k, err := s.ownSupplier(ctx, in.ID)
+func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
+	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

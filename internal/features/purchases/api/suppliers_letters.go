@@ -125,7 +125,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
 		return o.id == l.ID && (o.closed || calendar.DateOf(o.at) != calendar.DateOf(s.Clock.Now()))
 	}) {
-		l = l.Again() // the same words are a retry only on the day of a letter that is still open
+		l = l.WithNextID() // the same words are a retry only on the day of a letter that is still open
 	}
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err
@@ -180,7 +180,7 @@ func (s *Service) loadReadableLetters(ctx context.Context, number string) (all [
 }
 
 // listCaseLetters returns the suppliers' letters about a purchase, or none if the user may not read them.
-func (s *Service) caseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
+func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	list := []SupplierLetter{}
 	if err != nil || len(all) == 0 {

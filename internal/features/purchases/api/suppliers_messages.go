@@ -39,9 +39,9 @@ var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发�
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
 
-// TellSuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
+// NotifySuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
 // to the supplier's pages.
-func (s *Service) TellSuppliers(ctx context.Context) error {
+func (s *Service) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
 	}

@@ -47,7 +47,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	correct := func() {
 		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 		m.Touch(purchasestest.Bought)
-		require.NoError(t, service.TellSuppliers(t.Context()))
+		require.NoError(t, service.NotifySuppliers(t.Context()))
 		sendQueued(m)
 	}
 	count := func(condition string) int {
@@ -81,7 +81,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	failure = nil
 	m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 	m.Touch(purchasestest.Bought)
-	require.NoError(t, service.TellSuppliers(t.Context()))
+	require.NoError(t, service.NotifySuppliers(t.Context()))
 	service.Channels = nil
 	sendQueued(m)
 	require.Equal(t, 1, count("state = 'queued'"), "the message waits while the worker lacks the mail settings")
@@ -111,7 +111,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload))
 		m.Touch(purchasestest.Bought)
 		for range 2 {
-			require.NoError(t, service.TellSuppliers(t.Context()))
+			require.NoError(t, service.NotifySuppliers(t.Context()))
 			sendQueued(m)
 		}
 		for _, p := range *sent {

@@ -48,14 +48,14 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 		if o.Lines, err = bidding.ReadLines(v.form.Line("lines")); err != nil {
 			return o, err
 		}
-		return o.Proposes(*t.Call)
+		return o.CheckProposal(*t.Call)
 	}
 	return o, bidding.CheckPrice(o.Price)
 }
 
-// confirmOffer turns the page of a tender into the one that shows an offer for confirmation and takes its files. Files are chosen
+// offerConfirmationPage turns the page of a tender into the one that shows an offer for confirmation and takes its files. Files are chosen
 // last, so that no correction of the sum loses them.
-func confirmOffer(page supplierPage, o bidding.Offer) supplierPage {
+func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 	c := newConfirmation(page.Form.Values)
 	if c.Readings == nil {
 		c.Offer = page.Tender.viewOffer(o)
@@ -78,7 +78,7 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 	if err != nil && newConfirmation(v.form.Values).Readings == nil {
 		return page, err
 	}
-	return confirmOffer(page, o), nil
+	return offerConfirmationPage(page, o), nil
 }
 
 // submitOffer seals and stores an offer. Nothing of it is stored unsealed.
@@ -93,7 +93,7 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 		return page, cmp.Or(v.unread, err)
 	}
 	if t.Taking { // what is refused from here on can be sent again with other files
-		page = confirmOffer(page, o)
+		page = offerConfirmationPage(page, o)
 	}
 	if o.Files, err = checkUploadedFiles(v.form.Files); cmp.Or(v.unread, err) != nil {
 		return page, cmp.Or(v.unread, err)

@@ -30,7 +30,7 @@ func TestRepeatedOfferIsStoredOnce(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务", "甲.txt:方案", "乙.txt:新的报价").Code)
 	require.Len(t, m.Blobs, before+3)
 
-	keep, err := bidding.Keep(procedure.Filing{})
+	keep, err := bidding.FileRetention(procedure.Filing{})
 	require.NoError(t, err)
 	m.Opens()
 	m.At(m.Tender.Rounds[0].Until.Add(keep))

@@ -70,8 +70,8 @@ func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 
 // requestResetByID requests a password reset for a supplier with whom the user has dealings, in the name of a street that
 // has them.
-func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
-	k, err := s.ownSupplier(ctx, in.ID)
+func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
+	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 		return nil, err
 	}
 	s.notifyOfReset(ctx, r)
-	return rest.Answer(ResetCode{Code: hyphenateCode(secret), Until: r.At.Add(givenCodeLifetime), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
+	return rest.Answer(ResetCode{Code: hyphenateCode(secret), Until: r.At.Add(givenCodeLifetime), ID: r.ID, Pending: true}), s.notifyResetDeciders(ctx, r, units[by.Unit].District, known)
 }
 
 // findSupplier returns the supplier with a credit code, or the zero value if there is no such account.

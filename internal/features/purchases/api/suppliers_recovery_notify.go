@@ -11,9 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// askForDecision notifies the deciders of a stored request. The message is named after the street's first request for the supplier
+// notifyResetDeciders notifies the deciders of a stored request. The message is named after the street's first request for the supplier
 // that is neither decided nor expired, so repeating a request sends none.
-func (s *Service) askForDecision(ctx context.Context, r bidding.Recovery, district string, known bool) error {
+func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, district string, known bool) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, r.Code)
 	if err != nil {
 		return err

@@ -20,8 +20,8 @@ type Former struct {
 	Files       []byte    // the encrypted blob keys of its files; nil once they are deleted, or if there were none
 }
 
-// Keep returns how long the files of a replaced or withdrawn offer are retained under the rules of its case.
-func Keep(r procedure.Rules) (time.Duration, error) {
+// FileRetention returns how long the files of a replaced or withdrawn offer are retained under the rules of its case.
+func FileRetention(r procedure.Rules) (time.Duration, error) {
 	pack, err := r.Load("purchase")
 	return time.Duration(pack.Figures["former_offers"].Value) * 24 * time.Hour, err
 }
@@ -29,13 +29,13 @@ func Keep(r procedure.Rules) (time.Duration, error) {
 // retention returns how long the files of a case's replaced and withdrawn offers are retained.
 func (s Safe) retention(ctx context.Context, number string) (time.Duration, error) {
 	if s.Filed == nil {
-		return Keep(procedure.Filing{})
+		return FileRetention(procedure.Filing{})
 	}
 	filed, err := s.Filed(ctx, number)
 	if err != nil {
 		return 0, err
 	}
-	return Keep(filed)
+	return FileRetention(filed)
 }
 
 // encryptFileKeys encrypts the blob keys of an offer's files apart from the offer, so that the files can be deleted without opening

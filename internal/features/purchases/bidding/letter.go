@@ -52,7 +52,7 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 }
 
 // WithNextID returns the letter with another id, derived from its own, so that the same content counts as a new letter.
-func (l Letter) Again() Letter {
+func (l Letter) WithNextID() Letter {
 	sum := sha256.Sum256([]byte(l.ID))
 	l.ID = hex.EncodeToString(sum[:16])
 	return l

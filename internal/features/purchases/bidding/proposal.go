@@ -62,9 +62,9 @@ func readLine(text string) (l Line, err error) {
 	return l, nil
 }
 
-// Proposes validates an offer as a proposal for a call and returns it normalized. It refuses a project without a
+// CheckProposal validates an offer as a proposal for a call and returns it normalized. It refuses a project without a
 // name, one that asks for more than the call grants, and a budget whose lines do not add up to the sum.
-func (o Offer) Proposes(c purchasing.Call) (Offer, error) {
+func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 	if c.Social && !o.Supplier.Social() {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
 	}

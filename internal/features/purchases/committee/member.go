@@ -113,7 +113,7 @@ func matchesDigest(stored, secret string) bool {
 }
 
 // MatchesSecret reports whether a secret is that of the member's link.
-func (m *Member) Opens(secret string) bool {
+func (m *Member) MatchesSecret(secret string) bool {
 	return m.Link != nil && matchesDigest(m.Link.Digest, secret)
 }
 
@@ -167,7 +167,7 @@ func (m *Member) Revoke(a Act) {
 }
 
 // AskToReview records that the member is asked to review the marks. It refuses if the member has no link or no marks.
-func (m *Member) Ask(a Act, what string) (err error) {
+func (m *Member) AskToReview(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
 	}

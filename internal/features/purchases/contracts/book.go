@@ -244,7 +244,7 @@ func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	case s.Advance:
 		return s.Due
 	}
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {
 			continue
 		}
@@ -277,7 +277,7 @@ func (b *Book) Total() (fen int64) {
 
 // Refund returns the refund of a deposit. Its day is zero while the deposit is held.
 func (b *Book) Refund(kind BondKind) Refund {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Refund != nil && e.Refund.Kind == kind {
 			return *e.Refund
 		}
@@ -290,5 +290,5 @@ func (b *Book) Returned(kind BondKind) calendar.Date { return b.Refund(kind).Day
 
 // Finished reports whether everything is accepted, paid and given back.
 func (b *Book) Finished() bool {
-	return b.Balances[Open] == 0 && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Back() == 0
+	return b.Balances[Open] == 0 && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
 }

@@ -236,7 +236,7 @@ func TestKeptAfterBreach(t *testing.T) {
 	p := started(t)
 	p.does(Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 5_600_00, Why: "连续两月少送餐，合同第十一条"}})
 	require.Equal(t, []int64{10_000_00, 5_600_00, -15_600_00}, []int64{p.book.Balances[Held], p.book.Balances[Forfeit], p.book.Balances[Given]})
-	require.Equal(t, "2027年12月1日（周三）退还履约保证金 40,000.00 元。因违约扣留 5,600.00 元：连续两月少送餐，合同第十一条", p.book.Line(p.book.Entries[1], nil))
+	require.Equal(t, "2027年12月1日（周三）退还履约保证金 40,000.00 元。因违约扣留 5,600.00 元：连续两月少送餐，合同第十一条", p.book.DescribeEntry(p.book.Entries[1], nil))
 	require.Equal(t, int64(5_600_00), p.book.Refund(PerformanceBond).Kept)
 	balanced(t, p.book)
 }
@@ -312,7 +312,7 @@ func balanced(t *testing.T, b *Book) {
 	require.Equal(t, paid, b.Balances[Paid])
 	years := int64(0)
 	for year := 2026; year < 2031; year++ {
-		require.LessOrEqual(t, b.Drawn(year), b.FundsOf(year))
+		require.LessOrEqual(t, b.DrawnFrom(year), b.FundsOf(year))
 		years += b.PaidIn(year)
 	}
 	require.Equal(t, paid, years)

@@ -39,7 +39,7 @@ func (b *Book) isRefused(seq int) bool {
 // grantedFunds returns the budgets in force: the agreed ones, and the added ones that stand and need no more review.
 func (b *Book) grantedFunds() []Fund {
 	funds := slices.Clone(b.Entries[0].Agreed.Funds)
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.isRefused(e.Seq) {
 			funds = append(funds, *e.Fund)
 		}
@@ -65,7 +65,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 		return invalidf(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
 	}
 	have := b.FundsOf(f.Year)
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Fund == nil || e.Fund.Year != f.Year || b.isRefused(e.Seq) {
 			continue
 		}
@@ -100,18 +100,18 @@ func (b *Book) checkReview(e Entry) error {
 
 // isOverdrawn reports whether the payments of some year exceed its budget and what the year before has left.
 func (b *Book) isOverdrawn() bool {
-	return slices.ContainsFunc(b.Standing(), func(e Entry) bool {
+	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
 		if e.Payment == nil {
 			return false
 		}
 		before := e.Payment.Day.Year - 1
-		return b.Drawn(before) > b.FundsOf(before)
+		return b.DrawnFrom(before) > b.FundsOf(before)
 	})
 }
 
 // PaidIn returns the amount paid in a year.
 func (b *Book) PaidIn(year int) (fen int64) {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && e.Payment.Day.Year == year {
 			fen += e.Payment.Fen
 		}
@@ -129,16 +129,16 @@ func (b *Book) FundsOf(year int) (fen int64) {
 	return fen
 }
 
-// Drawn returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own budget (结转, 预算法第四十二条).
-func (b *Book) Drawn(year int) int64 {
+// DrawnFrom returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own budget (结转, 预算法第四十二条).
+func (b *Book) DrawnFrom(year int) int64 {
 	return min(b.PaidIn(year), b.FundsOf(year)) + max(b.PaidIn(year+1)-b.FundsOf(year+1), 0)
 }
 
 // availableFunds returns what can still be paid in a year: the rest of its own budget, and then that of the year before.
 func (b *Book) availableFunds(year int) int64 {
-	own := b.FundsOf(year) - b.Drawn(year)
+	own := b.FundsOf(year) - b.DrawnFrom(year)
 	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own
 		return own
 	}
-	return own + b.FundsOf(year-1) - b.Drawn(year-1)
+	return own + b.FundsOf(year-1) - b.DrawnFrom(year-1)
 }

@@ -38,8 +38,8 @@ type Return struct {
 	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"收款凭证号"`
 }
 
-// Back returns the overpayment beyond the final sum that is not repaid yet.
-func (b *Book) Back() int64 {
+// Overpayment returns the overpayment beyond the final sum that is not repaid yet.
+func (b *Book) Overpayment() int64 {
 	if b.closing == nil || b.Void {
 		return 0
 	}
@@ -68,14 +68,14 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if err := b.checkVoucher(Entry{Return: &r}); err != nil {
 		return err
 	}
-	if back := b.Back(); r.Fen > back {
+	if back := b.Overpayment(); r.Fen > back {
 		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
 	}
 	if t := b.Termination(); t != nil && r.Day.Before(t.Day) { // the surplus of a grant may come back before it is settled
 		return invalidf(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
 	}
 	var paid int64 // by that day
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && !e.Payment.Day.After(r.Day) {
 			paid += e.Payment.Fen
 		}
@@ -88,20 +88,20 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 
 // EntryTitle returns a short Chinese name of an entry. Unlike Entry.What, it names a repayment as that of a surplus or of an
 // advance.
-func (b *Book) What(e Entry) string {
+func (b *Book) EntryTitle(e Entry) string {
 	if e.Return != nil {
 		return "退回" + b.surplusName()
 	}
 	return e.What()
 }
 
-// Released returns the budget that a termination has freed, with the overpayment that has been returned since.
-func (b *Book) Released() int64 {
+// FreedBudget returns the budget that a termination has freed, with the overpayment that has been returned since.
+func (b *Book) FreedBudget() int64 {
 	if b.Termination() == nil {
 		return 0
 	}
 	fen := b.Freed
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Return != nil {
 			fen += e.Return.Fen
 		}

@@ -30,7 +30,7 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 		return err
 	}
 	s := b.Stages[a.Milestone-1]
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.Supplement != nil && e.Supplement.Number == s.Supplement && a.Day.Before(e.Supplement.Signed):
 			return invalidf(CodeDay, "补充合同 %s 才签订，验收日期不能早于这一天。", e.Supplement.Signed)
@@ -50,7 +50,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 			break
 		}
 	}
-	if s.Early(a) != "" && !isReason(a.WhyEarly) {
+	if s.DescribeEarlyAcceptance(a) != "" && !isReason(a.WhyEarly) {
 		found.Doubt(CodeDay, "why_early", "没有写明提前完成的情况：支付以前请核对服务是不是已经做完")
 	}
 	return found
@@ -69,7 +69,7 @@ func (b *Book) checkPaymentDay(p Payment) error {
 		return nil
 	}
 	days := []calendar.Date{p.Day}
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && e.Payment.Milestone == p.Milestone && e.Payment.Day.After(p.Day) {
 			days = append(days, e.Payment.Day)
 		}
@@ -84,7 +84,7 @@ func (b *Book) checkPaymentDay(p Payment) error {
 
 // paidBy returns what was paid for a milestone up to and including a day.
 func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if p := e.Payment; p != nil && p.Milestone == milestone && !p.Day.After(day) {
 			fen += p.Fen
 		}
@@ -94,7 +94,7 @@ func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
 
 // acceptedBy returns the value of the items of a milestone that were accepted up to and including a day.
 func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if a := e.Acceptance; a != nil && a.Milestone == milestone && !a.Day.After(day) {
 			fen += b.acceptedValue(*a)
 		}
@@ -117,7 +117,7 @@ func (b *Book) acceptedValue(a Acceptance) (fen int64) {
 
 // checkSettlementDay refuses a settlement that is dated before an acceptance or a payment.
 func (b *Book) checkSettlementDay(day calendar.Date) error {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Acceptance != nil && day.Before(e.Acceptance.Day) || e.Payment != nil && day.Before(e.Payment.Day) {
 			return invalidf(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
 		}
@@ -142,7 +142,7 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 				start = max(start, o.Due.String())
 			}
 		}
-		for _, e := range b.Standing() {
+		for _, e := range b.EntriesInForce() {
 			if e.Supplement != nil && e.Supplement.Number == s.Supplement {
 				start = max(start, e.Supplement.Signed.String())
 			}

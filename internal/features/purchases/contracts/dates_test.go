@@ -88,7 +88,7 @@ func TestAnEarlyAcceptanceSaysSo(t *testing.T) {
 	line := func(d string) string {
 		p := started(t)
 		p.does(on(day(t, d), accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed})))
-		return p.book.Line(p.book.Entries[1], nil)
+		return p.book.DescribeEntry(p.book.Entries[1], nil)
 	}
 	require.Contains(t, line("2027-05-01"), "早了 30 日")
 	require.NotContains(t, line("2027-05-31"), "提前")

@@ -46,7 +46,7 @@ func (b *Book) refuseDuplicate(old Payment) error {
 
 // HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the contracts of
 // its buyer.
-func (e Entry) Numbered() bool { return e.Agreed != nil || e.asPayment() != nil }
+func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() != nil }
 
 // CheckUnique compares an entry with this book, which is another one of the same buyer. It refuses the same contract number, and the
 // same sum on the same voucher. One voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew each year.

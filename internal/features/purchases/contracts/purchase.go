@@ -40,13 +40,13 @@ func firstYear(c purchasing.SignedContract) int {
 
 // BookedMilestone returns the milestone at a position, from 1, as the contract's case reads it. It is zero if there is no
 // such milestone.
-func (b *Book) Booked(place int) purchasing.BookedMilestone {
+func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 	if place < 1 || place > len(b.Stages) {
 		return purchasing.BookedMilestone{}
 	}
 	s := b.Stages[place-1]
 	m := purchasing.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.hasStoppedItem(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
-	for _, e := range b.Standing() { // a part that is paid already keeps its deadline
+	for _, e := range b.EntriesInForce() { // a part that is paid already keeps its deadline
 		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
 			m.PayBy = a.PayBy
 		}
@@ -63,13 +63,13 @@ func (b *Book) Booked(place int) purchasing.BookedMilestone {
 			m.Items = append(m.Items, purchasing.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
 		}
 	}
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.Acceptance != nil && e.Acceptance.Milestone == place:
 			m.Judged, m.Asked, m.Satisfied = e.At, e.Acceptance.Asked, e.Acceptance.Satisfied
 			m.Day, m.Group, m.Opinion = e.Acceptance.Day, e.Acceptance.Group, e.Acceptance.Opinion
 		case e.Payment != nil && e.Payment.Milestone == place:
-			m.Payments = append(m.Payments, b.Line(e, nil))
+			m.Payments = append(m.Payments, b.DescribeEntry(e, nil))
 		}
 	}
 	return m
@@ -80,7 +80,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 	told := &purchasing.ContractBook{Number: b.Number, Signed: b.Signed}
 	for i, s := range b.Stages {
 		if !s.Reversed {
-			told.Milestones = append(told.Milestones, b.Booked(i+1))
+			told.Milestones = append(told.Milestones, b.BookedMilestone(i+1))
 		}
 	}
 	if t := b.Termination(); t != nil {
@@ -89,25 +89,25 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 	if b.closing != nil {
 		told.Spent = &b.closing.total
 	}
-	told.Back, told.Owed = b.Back(), b.Balances[Owed]
+	told.Back, told.Owed = b.Overpayment(), b.Balances[Owed]
 	for _, e := range b.Entries {
 		if e.Payment != nil && !b.Undone(e.Seq) && b.isInFinalSum(e) {
 			told.PaidBefore += e.Payment.Fen
 		}
 		if (e.Supplement != nil || e.Change != nil) && !b.Undone(e.Seq) {
-			told.Changes = append(told.Changes, b.Line(e, nil))
+			told.Changes = append(told.Changes, b.DescribeEntry(e, nil))
 		}
 		subject := b.Subject(e)
 		if e.Undo != nil && (subject.Supplement != nil || subject.Change != nil) {
-			told.Changes = append(told.Changes, purchasing.Revoked+b.Line(subject, nil))
+			told.Changes = append(told.Changes, purchasing.Revoked+b.DescribeEntry(subject, nil))
 		}
 		if e.Corrects {
 			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
-			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.Booked(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
-				Text: reference + procedure.FullStop(b.Line(e, nil)), Reference: reference, At: e.At})
+			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.BookedMilestone(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
+				Text: reference + procedure.FullStop(b.DescribeEntry(e, nil)), Reference: reference, At: e.At})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
-			told.Returns = append(told.Returns, b.Line(e, nil))
+			told.Returns = append(told.Returns, b.DescribeEntry(e, nil))
 		}
 	}
 	for _, d := range b.Dues(calendar.Date{}, Limits{}) {
@@ -123,7 +123,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 
 // MilestoneOf returns the milestone that an entry, or the entry that it reverses, is about.
 func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
-	return b.Booked(b.Subject(e).milestoneNumber())
+	return b.BookedMilestone(b.Subject(e).milestoneNumber())
 }
 
 // Corrects reports whether an entry changes an acceptance, payment or repayment that the case has already recorded, as taken

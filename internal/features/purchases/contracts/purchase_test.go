@@ -52,7 +52,7 @@ func TestCarryOver(t *testing.T) {
 	p.does(paid(t, 1, 60_000_00, "P1"))
 	p.refused(CodeBudget, paid(t, 1, 40_000_01, "P2"))
 	p.does(paid(t, 1, 40_000_00, "P2"))
-	require.Equal(t, []int64{100_000_00, 0}, []int64{p.book.Drawn(2026), p.book.Balances[Funds]})
+	require.Equal(t, []int64{100_000_00, 0}, []int64{p.book.DrawnFrom(2026), p.book.Balances[Funds]})
 }
 
 func TestOnlyAPurchaseBelowTheLimitIsAcceptedWithoutRecipients(t *testing.T) {
@@ -67,5 +67,5 @@ func TestOnlyAPurchaseBelowTheLimitIsAcceptedWithoutRecipients(t *testing.T) {
 	p.book.Channel = rules.BelowLimit
 	p.refused(CodeOpinion, unheard(1))
 	p.does(unheard(0))
-	require.NotContains(t, p.book.Line(p.book.Entries[1], nil), "服务对象")
+	require.NotContains(t, p.book.DescribeEntry(p.book.Entries[1], nil), "服务对象")
 }

@@ -104,7 +104,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 			c.Implementation.Milestones = append(c.Implementation.Milestones, b.toOCDSMilestone(i+1, s))
 		}
 	}
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		id := fmt.Sprint(e.Seq)
 		amend := func(at time.Time, rationale, format string, args ...any) {
 			c.Amendments = append(c.Amendments, ocdsAmendment{id, at, rationale, fmt.Sprintf(format, args...)})
@@ -128,7 +128,7 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	m := ocdsMilestone{ID: fmt.Sprint(place), Title: s.Name, Type: "delivery", DueDate: s.Due.Start()}
 	var done int64
 	var last time.Time
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.milestoneNumber() != place:
 		case s.Advance && e.Payment != nil:

@@ -54,7 +54,7 @@ func releaseTime(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(ti
 // Releases returns all public OCDS releases of a purchase or a call, with its lots or projects. sources[0] is the purchase
 // or call itself. The package has no releases while nothing is public.
 func Releases(pub Publication, sources []Source) (Release, error) {
-	processes, err := replaySources(pub, sources, "")
+	processes, err := buildProcesses(pub, sources, "")
 	var all []ocdsRelease
 	for _, p := range processes {
 		all = append(all, p.releases...)
@@ -68,7 +68,7 @@ const nameScheme = "CN-GONGZHI-NAME"
 // LatestRelease returns the newest OCDS release of the contracting process that contains b, whether or not b is public yet.
 // The release lists b's contract and award first. A contract without notices is a process of its own.
 func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, error) {
-	processes, err := replaySources(pub, sources, b.ID)
+	processes, err := buildProcesses(pub, sources, b.ID)
 	at := slices.IndexFunc(processes, func(p *process) bool {
 		return slices.ContainsFunc(p.releases, func(r ocdsRelease) bool {
 			return slices.ContainsFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number })
@@ -109,7 +109,7 @@ func (pub Publication) newPackage(releases []ocdsRelease) Release {
 
 // buildProcesses builds the OCDS processes of some cases from their notices and public contract entries, in time order. The
 // book with the id preview is included even if no notice has published it.
-func replaySources(pub Publication, sources []Source, preview string) ([]*process, error) {
+func buildProcesses(pub Publication, sources []Source, preview string) ([]*process, error) {
 	var changes []change
 	for _, s := range sources {
 		var signed purchasing.Notice

@@ -16,8 +16,8 @@ type Undo struct {
 // Undone reports whether an entry was reversed.
 func (b *Book) Undone(seq int) bool { return b.undone[seq] }
 
-// Standing returns the entries that are not reversed, oldest first.
-func (b *Book) Standing() []Entry {
+// EntriesInForce returns the entries that are not reversed, oldest first.
+func (b *Book) EntriesInForce() []Entry {
 	return slices.DeleteFunc(slices.Clone(b.Entries), func(e Entry) bool { return b.Undone(e.Seq) })
 }
 
@@ -56,7 +56,7 @@ func (b *Book) checkUndo(u Undo) error {
 		closing := b.Entries[b.closing.seq-1]
 		return conflictf(CodeEntry, "第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认结算、解除的，不能再冲销。", closing.Seq, closing.What())
 	}
-	for _, later := range slices.Backward(b.Standing()) {
+	for _, later := range slices.Backward(b.EntriesInForce()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
 			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。", later.Seq, later.What(), later.Seq)
 		}
@@ -95,7 +95,7 @@ func (b *Book) milestoneAddedBy(seq int) int {
 
 // checkPaidWithinAccepted refuses a state in which, on some day, more was paid for a milestone than accepted.
 func (b *Book) checkPaidWithinAccepted(milestone int) error {
-	for _, e := range slices.Backward(b.Standing()) {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if p := e.Payment; p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
 			return conflictf(CodeAbove, "这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。", e.Seq, rules.Yuan(p.Fen))
 		}
@@ -134,7 +134,7 @@ func (b *Book) reverse(seq int, e Entry) {
 	case e.Change != nil:
 		s := &b.Stages[e.Change.Milestone-1]
 		s.Due = s.agreedDue
-		for _, o := range b.Standing() {
+		for _, o := range b.EntriesInForce() {
 			if o.Change != nil && o.Change.Milestone == e.Change.Milestone {
 				s.Due = o.Change.Due
 			}
@@ -151,7 +151,7 @@ func (b *Book) reverse(seq int, e Entry) {
 func (b *Book) recountWork(milestone int) {
 	s := &b.Stages[milestone-1]
 	s.Served, s.Asked, s.Satisfied, s.Heard = 0, 0, 0, nil
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Work != nil && e.Work.Milestone == milestone {
 			s.addWork(*e.Work)
 		}
@@ -164,7 +164,7 @@ func (b *Book) recountAcceptances(milestone int) {
 	for i, item := range s.Items {
 		s.Items[i] = ItemState{Item: item.Item}
 	}
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Acceptance != nil && e.Acceptance.Milestone == milestone {
 			s.setVerdicts(*e.Acceptance)
 		}

@@ -57,7 +57,7 @@ func TestEveryEntryIsReversed(t *testing.T) {
 		told.Changes = nil
 		require.Equal(t, before.ForCase(), told, name)
 		for _, kept := range p.book.Entries {
-			require.NotEmpty(t, p.book.Line(kept, func(string) string { return "" }), name)
+			require.NotEmpty(t, p.book.DescribeEntry(kept, func(string) string { return "" }), name)
 		}
 		p.does(e)
 	}
@@ -149,7 +149,7 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	p.refused(CodeEntry, e)
 	e.Acceptance.Group = []string{"王一", "李二"}
 	p.does(e)
-	require.Equal(t, e.Acceptance.Group, p.book.Booked(2).Group)
+	require.Equal(t, e.Acceptance.Group, p.book.BookedMilestone(2).Group)
 
 	p.does(termination(t))
 	_, err := p.book.Corrects(undo(3), purchasing.Taken{})
@@ -162,7 +162,7 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 func TestPublishedChangesKeepTheirWords(t *testing.T) {
 	t.Parallel()
 	b := &Book{Stages: []Stage{{Milestone: Milestone{Name: "全年"}}}}
-	require.Equal(t, "2027年5月1日签订补充合同 B-1，增加 91,200.00 元：示例-周六提出新增两栋楼", b.Line(supplement(t), nil))
-	require.Equal(t, "“全年”改为2027年11月20日完成：提前", b.Line(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
+	require.Equal(t, "2027年5月1日签订补充合同 B-1，增加 91,200.00 元：示例-周六提出新增两栋楼", b.DescribeEntry(supplement(t), nil))
+	require.Equal(t, "“全年”改为2027年11月20日完成：提前", b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
 	require.Equal(t, "以下变更登记有误，现予撤销：", purchasing.Revoked)
 }

@@ -33,7 +33,7 @@ type Summary struct {
 }
 
 // IsInForceFor reports whether this is the contract in force of the case with that number.
-func (s Summary) Of(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
+func (s Summary) IsInForceFor(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
 
 // Summary returns the contract's row for lists.
 func (b *Book) Summary(id string) Summary {

@@ -51,7 +51,7 @@ type Termination struct {
 
 // Termination returns the contract's early termination, or nil.
 func (b *Book) Termination() *Termination {
-	for _, e := range b.Standing() {
+	for _, e := range b.EntriesInForce() {
 		if e.Termination != nil {
 			return e.Termination
 		}
@@ -59,8 +59,8 @@ func (b *Book) Termination() *Termination {
 	return nil
 }
 
-// acceptedAndAdvanced returns the value of the accepted items, and the sum of the agreed advances.
-func (b *Book) acceptedAndAdvanced() (accepted, advances int64) {
+// sumAcceptedAndAdvances returns the value of the accepted items, and the sum of the agreed advances.
+func (b *Book) sumAcceptedAndAdvances() (accepted, advances int64) {
 	for _, s := range b.Stages {
 		if s.Advance && !s.Reversed {
 			advances += s.Sum()
@@ -76,7 +76,7 @@ func (b *Book) acceptedAndAdvanced() (accepted, advances int64) {
 // EarnedAdvance returns the least part of the advance that pays for accepted work: the sum set off against the milestones
 // that were served to their end. The last accepted milestone does not count if its price was reduced, because it may have
 // been cut short.
-func (b *Book) Earned() (fen int64) {
+func (b *Book) EarnedAdvance() (fen int64) {
 	for _, s := range b.Stages {
 		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.Accepted > 0 && o.Due.After(s.Due) })
 		if s.Supplement == "" && s.Accepted > 0 && (s.Accepted == s.Sum() || s.Settled() && followed) {
@@ -88,12 +88,12 @@ func (b *Book) Earned() (fen int64) {
 
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
-	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.CutShort() > 0)
+	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.LastReducedMilestone() > 0)
 }
 
 // LastReducedMilestone returns the position of the milestone that is due last, if some of it was accepted at a reduced
 // price: the provider may have left during it. Otherwise it returns 0.
-func (b *Book) CutShort() (place int) {
+func (b *Book) LastReducedMilestone() (place int) {
 	var last calendar.Date
 	for i, s := range b.Stages {
 		if s.Advance || s.Reversed || s.Due.Before(last) {
@@ -110,7 +110,7 @@ func (b *Book) CutShort() (place int) {
 }
 
 func (b *Book) checkTermination(t Termination, today calendar.Date) error {
-	accepted, advances := b.acceptedAndAdvanced()
+	accepted, advances := b.sumAcceptedAndAdvances()
 	switch {
 	case b.Channel == rules.Grant:
 		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
@@ -118,14 +118,14 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return conflictf(CodeTwice, "合同已经解除。")
 	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
 		return conflictf(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
-	case b.Balances[Open] == 0 && t.Ground != Annulled && t.Day.After(b.Stages[b.CutShort()-1].Due):
+	case b.Balances[Open] == 0 && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
 		return invalidf(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.Earned < 0 || t.Earned > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
-	case t.Earned < b.Earned():
-		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.Earned()))
+	case t.Earned < b.EarnedAdvance():
+		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.EarnedAdvance()))
 	case t.Earned > 0 && accepted == 0:
 		return invalidf(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
@@ -134,7 +134,7 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
-	accepted, _ := b.acceptedAndAdvanced()
+	accepted, _ := b.sumAcceptedAndAdvances()
 	b.fixFinalSum(seq, t.Day, accepted+t.Earned, t.PayBy)
 	due := max(b.closing.total-b.Balances[Paid], 0)
 	for _, advance := range []bool{false, true} { // accepted work is paid first

@@ -55,7 +55,7 @@ func TestTerminationSettles(t *testing.T) {
 			}
 			p.does(terminated(t, c.earned*100))
 			balanced(t, p.book)
-			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{p.book.Balances[Owed], p.book.Back(), p.book.Freed, p.book.Balances[Open]})
+			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{p.book.Balances[Owed], p.book.Overpayment(), p.book.Freed, p.book.Balances[Open]})
 			require.Equal(t, Stopped, p.book.Stages[4].Items[0].Verdict)
 			require.Equal(t, c.owed+c.back == 0, p.book.Finished())
 
@@ -69,10 +69,10 @@ func TestTerminationSettles(t *testing.T) {
 			if c.back > 0 {
 				p.does(Entry{Return: &Return{Fen: c.back * 100, Day: p.today, Voucher: "T1"}})
 			}
-			require.Equal(t, (c.freed+c.back)*100, p.book.Released())
+			require.Equal(t, (c.freed+c.back)*100, p.book.FreedBudget())
 			last := p.book.Entries[len(p.book.Entries)-1]
 			if c.back > 0 {
-				require.Equal(t, "退回预付款", p.book.What(last))
+				require.Equal(t, "退回预付款", p.book.EntryTitle(last))
 			}
 			sums := p.book.Balances
 			require.True(t, p.book.Finished())
@@ -142,13 +142,13 @@ func TestReturnIsUndone(t *testing.T) {
 	p.does(terminated(t, 0))
 	back := Entry{Return: &Return{Fen: 100_000_00, Day: p.today, Voucher: "T1"}}
 	p.does(back)
-	require.Zero(t, p.book.Back())
+	require.Zero(t, p.book.Overpayment())
 	undo := Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}}
 	p.does(undo)
 	balanced(t, p.book)
-	require.Equal(t, int64(100_000_00), p.book.Back())
+	require.Equal(t, int64(100_000_00), p.book.Overpayment())
 	require.Empty(t, p.book.ForCase().Returns)
-	require.Equal(t, "冲销第 4 笔退回 100,000.00 元（凭证 T1）：金额写错", p.book.Line(p.book.Entries[4], nil))
+	require.Equal(t, "冲销第 4 笔退回 100,000.00 元（凭证 T1）：金额写错", p.book.DescribeEntry(p.book.Entries[4], nil))
 	p.refused(CodeEntry, undo)
 	p.does(back)
 }
@@ -186,19 +186,19 @@ func TestTerminationDuringTheLastPart(t *testing.T) {
 	p.refused(CodeDay, late)
 	p.does(terminated(t, 0))
 	balanced(t, p.book)
-	require.Equal(t, []int64{0, 5_000_00}, []int64{p.book.Balances[Owed], p.book.Back()})
+	require.Equal(t, []int64{0, 5_000_00}, []int64{p.book.Balances[Owed], p.book.Overpayment()})
 	require.False(t, p.book.Terminable())
 }
 
 func TestPaidPartKeepsItsDeadlineForTheCase(t *testing.T) {
 	t.Parallel()
 	p := quarterly(t, 0)
-	require.Zero(t, p.book.Booked(2).PayBy)
+	require.Zero(t, p.book.BookedMilestone(2).PayBy)
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-	due := p.book.Booked(2).PayBy
+	due := p.book.BookedMilestone(2).PayBy
 	require.NotZero(t, due)
 	p.does(paid(t, 2, 200_000_00, "P1"))
-	require.Equal(t, due, p.book.Booked(2).PayBy)
+	require.Equal(t, due, p.book.BookedMilestone(2).PayBy)
 }
 
 // A refused contract has no payment that is due, and still keeps its case from ending.
@@ -217,5 +217,5 @@ func TestTerminationLineLabelsTheFacts(t *testing.T) {
 	t.Parallel()
 	p := quarterly(t, 0)
 	p.does(terminated(t, 0))
-	require.Contains(t, p.book.Line(p.book.Entries[1], nil), "不再履行。事实和依据：来函停业。")
+	require.Contains(t, p.book.DescribeEntry(p.book.Entries[1], nil), "不再履行。事实和依据：来函停业。")
 }

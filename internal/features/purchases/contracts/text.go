@@ -11,8 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Line describes an entry in one Chinese sentence. place returns the name of a community by its code.
-func (b *Book) Line(e Entry, place func(code string) string) string {
+// DescribeEntry describes an entry in one Chinese sentence. place returns the name of a community by its code.
+func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	yuan, on := rules.Yuan, calendar.Date.Long
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
@@ -30,7 +30,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		r := b.Subject(e).Return
 		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(r.Fen), r.Voucher, e.Undo.Why)
 	case e.Undo != nil && b.Subject(e).Payment == nil:
-		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.What(b.Subject(e)), e.Undo.Why)
+		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.EntryTitle(b.Subject(e)), e.Undo.Why)
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)
@@ -101,12 +101,12 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	if a.Asked > 0 {
 		heard = fmt.Sprintf("服务对象 %d 人参加，%d 人满意：%s", a.Asked, a.Satisfied, a.Opinion)
 	}
-	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.Early(a), group, heard)
+	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
 }
 
-// Early says how long before the milestone's end an acceptance has passed work in full, or returns "". Finishing early is lawful, so
+// DescribeEarlyAcceptance says how long before the milestone's end an acceptance has passed work in full, or returns "". Finishing early is lawful, so
 // it is shown with its reason to those who pay and audit.
-func (s Stage) Early(a Acceptance) string {
+func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""
 	}
@@ -145,7 +145,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 			add(s.Due, "“%s”完成并验收", s.Name)
 		}
 	}
-	if back := b.Back(); back > 0 {
+	if back := b.Overpayment(); back > 0 {
 		add(b.closing.payBy, "收回%s %s 元", b.surplusName(), rules.Yuan(back))
 	}
 	for _, bond := range b.Bonds {

@@ -48,7 +48,7 @@ func (s Source) acceptanceKind() document.Kind {
 		List: func(ctx context.Context, c document.Case) ([]document.Document[Acceptance], error) {
 			registered := false // a book in force that has no certificate was ended before any acceptance, so none will come
 			return newListFunc(s, withBooks(s, func(f caseFile, books []book) []actDocument[Acceptance] {
-				registered = slices.ContainsFunc(books, func(b book) bool { return b.Summary(b.id).Of(f.Number) })
+				registered = slices.ContainsFunc(books, func(b book) bool { return b.Summary(b.id).IsInForceFor(f.Number) })
 				return f.acceptances(books)
 			}), func(f caseFile) (string, string) {
 				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
@@ -109,7 +109,7 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, a contracts.Acceptance)
 	for _, v := range []contracts.Verdict{contracts.Passed, contracts.Reduced, contracts.Rework} {
 		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
 	}
-	d.Verdict += "。" + stage.Early(a) + textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
+	d.Verdict += "。" + stage.DescribeEarlyAcceptance(a) + textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
 	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
 	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)), textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
 	if len(a.Group) > 0 {

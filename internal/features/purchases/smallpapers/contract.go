@@ -78,7 +78,7 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 // withLedger adds what was entered when the contract of a case was registered.
 func (d contract) withLedger(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
 	all, err := ledger.Contracts(ctx)
-	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.Of(number) })
+	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.IsInForceFor(number) })
 	if err != nil || i < 0 {
 		return d, err
 	}

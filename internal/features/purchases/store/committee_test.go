@@ -26,7 +26,7 @@ func testCommittee(t *testing.T, b bundle) {
 	members, err := b.Members(ctx, meeting)
 	require.NoError(t, err)
 	require.Len(t, members, 1, "a refused change and an empty one store nobody")
-	require.True(t, members[0].Opens("SECRET"))
+	require.True(t, members[0].MatchesSecret("SECRET"))
 	require.Len(t, members[0].History, 2)
 	members, err = b.Members(ctx, committee.Meeting{Case: meeting.Case, Round: 2})
 	require.NoError(t, err)

@@ -161,7 +161,7 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 // lockOthers returns the other contracts of the same buyer when an entry must be compared with them. It locks all of the buyer's contracts in
 // one order, so that two requests cannot write one voucher into two books.
 func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error) {
-	if !e.Numbered() {
+	if !e.HasUniqueNumber() {
 		return nil, nil
 	}
 	var rows []contractRow

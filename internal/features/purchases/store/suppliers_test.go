@@ -34,7 +34,7 @@ func testFormerOffers(t *testing.T, b bundle) {
 	require.NoError(t, safe.Drop(ctx, r, ASupplier(1).ID))
 	require.Len(t, blobs.all, 3)
 
-	keep, err := bidding.Keep(procedure.Filing{})
+	keep, err := bidding.FileRetention(procedure.Filing{})
 	require.NoError(t, err)
 	former, err := safe.Formers(ctx, []bidding.Round{r}, ASupplier(0).ID)
 	require.NoError(t, err)

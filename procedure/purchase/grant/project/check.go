@@ -67,7 +67,7 @@ func (k *checker) checkFiling() {
 		k.Block("project.call", "call", "没有找到这个编号的公益创投")
 		return
 	}
-	if p, there := k.Call.At(k.form.Place); !there || k.form.Fen < 1 || k.form.Fen > p.Price {
+	if p, there := k.Call.ProposalAt(k.form.Place); !there || k.form.Fen < 1 || k.form.Fen > p.Price {
 		k.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", k.form.Place)
 	}
 }

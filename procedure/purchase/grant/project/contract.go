@@ -41,7 +41,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if due.After(f.Until) {
 		due = f.Until
 	}
-	p, _ := call.At(f.Place)
+	p, _ := call.ProposalAt(f.Place)
 	c := &purchasing.SignedContract{Title: projectTitle(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
 		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, s.Opened),
 		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.contractParts(due)}

@@ -14,7 +14,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 	for _, p := range purchasing.Postings(filed, s.History) {
 		n, award := p.Notice(f.Call), grant.AwardID(f.Call, f.Place)
 		switch {
-		case p.What == PaperResult:
+		case p.What == NoticeResult:
 			n.Step, n.Award = purchasing.Contracted, award
 		case p.Closed == procedure.Rejected: // the organisation has declined
 			n.Step, n.Withdrawn = purchasing.Awarded, []string{award}

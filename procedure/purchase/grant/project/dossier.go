@@ -40,7 +40,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	if err != nil || call == nil {
 		return d, err
 	}
-	p, _ := call.At(f.Place)
+	p, _ := call.ProposalAt(f.Place)
 	c.Round, c.Place, c.Call, c.Source, c.Midterm, c.SignedOn = 1, f.Place, call.Title, call.Source, f.Mid, f.SignedOn
 	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until,
 		Contact: purchasing.Party{Name: call.Contact.Name, Phone: call.Contact.Phone, Address: call.Contact.Address}}

@@ -76,7 +76,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	p, _ := call.At(form.Place)
+	p, _ := call.ProposalAt(form.Place)
 	facts := form.Facts(projectTitle(p), names[0])
 	if form.Spent != nil && who.Case != "" {
 		book, err := i.ContractBook(ctx, who.Case)

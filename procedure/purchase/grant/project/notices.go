@@ -11,12 +11,12 @@ import (
 	"gongzhi/rules"
 )
 
-// PaperResult is the code of the notice of the project's result.
-const PaperResult = "result"
+// NoticeResult is the code of the notice of the project's result.
+const NoticeResult = "result"
 
-// Paper returns the notice of the project's result. Figures are added when it is recorded: see WriteNotice.
-func (f Facts) Paper() procedure.Posted {
-	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
+// Notice returns the notice of the project's result. Figures are added when it is recorded: see WriteNotice.
+func (f Facts) Notice() procedure.Posted {
+	return procedure.Posted{What: NoticeResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
 // WriteNotice returns the body of the result notice: an early end, the verdicts, the users consulted and the amounts.
@@ -48,5 +48,5 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Closing.Name || answer != procedure.Publish {
 		return nil, err
 	}
-	return []procedure.Posted{f.Paper()}, nil
+	return []procedure.Posted{f.Notice()}, nil
 }

@@ -131,12 +131,7 @@ func (p *player) expectResult(what, want string) error {
 
 // waitForTask waits until a stage has an open task for a user's first post.
 func (p *player) waitForTask(login, stage string) (task record.Task, err error) {
-	var seat Seat
-	for _, person := range People() {
-		if person.Login == login {
-			seat = person.Posts[0]
-		}
-	}
+	seat := personOf(login).Posts[0]
 	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
 		d, err := p.getCase()
 		var open bool
@@ -208,6 +203,13 @@ func (p *player) dueDay(stage string) (string, error) {
 		return t.Day, nil
 	}
 	return "", fmt.Errorf("%s没有待办", stage)
+}
+
+// expectDueDay records a mismatch unless a stage's open task is due on day.
+func (p *player) expectDueDay(stage, what, day string) error {
+	got, err := p.dueDay(stage)
+	p.expect(what, got, day)
+	return err
 }
 
 // CounterExample is the application of 星梧区商务局 that the negative list forbids.

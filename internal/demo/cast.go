@@ -96,16 +96,12 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
-	witness, err := v.clientFor(v.witness)
-	if err != nil {
-		return err
-	}
 	err = c.Post(v.ctx, "/polls/"+v.number+"/door",
-		map[string]any{"voter": l.No, "choice": choice, "files": []string{photo}, "witness": witness.Name}, nil)
+		map[string]any{"voter": l.No, "choice": choice, "files": []string{photo}, "witness": personOf(v.witness).Name}, nil)
 	if err != nil {
 		return err
 	}
-	return witness.Post(v.ctx, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
+	return v.post(v.witness, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
 }
 
 // checkReceipt has a resident check that the ballot is in the ledger.

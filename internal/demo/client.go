@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/sampleform"
+	"gongzhi/procedure"
 )
 
 // SignIn opens a session at a running demo.
@@ -45,6 +46,15 @@ func (p *player) get(login, path string, into any) error {
 
 func (p *player) post(login, path string, body, into any) error {
 	return p.send(login, http.MethodPost, path, body, into)
+}
+
+// file files a case as an account, and returns its number.
+func (p *player) file(login string, kind procedure.Kind, form any) (string, error) {
+	c, err := p.clientFor(login)
+	if err != nil {
+		return "", err
+	}
+	return c.File(p.ctx, kind, form)
 }
 
 // uploadSamplePDF uploads a sample PDF under a name as a user, and returns the attachment's id.

@@ -154,15 +154,11 @@ func (v *vote) answer(login, stage string, a procedure.Answer, opinion string) e
 }
 
 // propose files the poll, and answers its tasks up to the import of the roll.
-func (v *vote) propose() error {
-	c, err := v.clientFor(v.organiser)
-	if err != nil {
+func (v *vote) propose() (err error) {
+	if v.number, err = v.file(v.organiser, consent.Kind, v.form); err != nil {
 		return err
 	}
-	if v.number, err = c.File(v.ctx, consent.Kind, v.form); err != nil {
-		return err
-	}
-	v.logf("%s 发起表决「%s」，编号 %s", c.Name, v.form.Title, v.number)
+	v.logf("%s 发起表决「%s」，编号 %s", personOf(v.organiser).Name, v.form.Title, v.number)
 	if v.committee != "" {
 		if err := v.answer(v.committee, "committee-advice", procedure.Agree, ""); err != nil {
 			return err

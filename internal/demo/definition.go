@@ -71,7 +71,7 @@ func (e *editor) publish() error {
 func (p *player) playOwnProcedure() error {
 	e := &editor{player: p}
 	return runSteps(
-		func() error { return p.advanceTo("2026-11-24 09:00") },
+		p.advanceStep("2026-11-24 09:00"),
 		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
 		e.editStep("把「一般申请」改成「活动场地借用」，加上街道负责人审批和公示", makeRoomLoan),
 		func() error {
@@ -84,7 +84,7 @@ func (p *player) playOwnProcedure() error {
 		func() error {
 			p.expect("剩下的问题", len(e.proof.Flaws), 0)
 			for _, line := range e.proof.Diary {
-				fmt.Fprintf(p.out, "                    预演 %s %s\n", line.At.In(zone).Format("01-02 15:04"), line.Text)
+				fmt.Fprintf(p.out, "                    预演 %s %s\n", line.At.In(calendar.Zone).Format("01-02 15:04"), line.Text)
 			}
 			return nil
 		},
@@ -104,7 +104,7 @@ func (p *player) playOwnProcedure() error {
 		p.expectDueDayStep("approval", "负责人审批的期限（仍是 3 个工作日）", "2026-11-30"),
 		p.answerStep("approval", procedure.Agree, "", "jd01.shao"),
 		p.expectClockEndStep("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
-		func() error { return p.advanceTo("2026-12-01 00:01") },
+		p.advanceStep("2026-12-01 00:01"),
 		func() error { return p.expectResult("结果", "街道已同意") },
 		p.verifyEventLog)
 }

@@ -149,26 +149,22 @@ func fileProgrammes(p *player, races []*communityElection) error {
 		of[r.street] = append(of[r.street], r)
 	}
 	for _, street := range slices.Sorted(maps.Keys(of)) {
-		c, err := p.clientFor(street)
-		if err != nil {
-			return err
-		}
 		first := of[street][0].form
 		form := programme.Form{Term: first.Term, Day: first.Day, Chooser: first.Chooser,
 			Parts: programme.Both, PartyTerm: 5, PartyDay: first.Day.AddDays(-30), PartySeats: 5}
 		for _, r := range of[street] {
 			form.Communities = append(form.Communities, r.form.Community)
 		}
-		number, err := c.File(p.ctx, programme.Kind, form)
+		number, err := p.file(street, programme.Kind, form)
 		if err != nil {
 			return err
 		}
-		p.logf("%s部署 %d 个社区换届，编号 %s", c.Name, len(form.Communities), number)
+		p.logf("%s部署 %d 个社区换届，编号 %s", personOf(street).Name, len(form.Communities), number)
 		err = apiclient.WaitUntil(p.ctx, "各社区的办件", func() (bool, error) {
 			var d struct {
 				Family struct{ Children []record.Case } `json:"family"`
 			}
-			err := c.Get(p.ctx, "/cases/"+number, &d)
+			err := p.get(street, "/cases/"+number, &d)
 			for _, child := range d.Family.Children {
 				for _, r := range of[street] {
 					switch {
@@ -319,19 +315,16 @@ func (r *communityElection) countBallot() error {
 		sheet rules.CountSheet
 		wrong int
 	}{{r.organiser, misread, 0}, {r.witness, r.sheet, 1}, {r.organiser, r.sheet, 0}} {
-		c, err := r.clientFor(e.login)
-		if err != nil {
-			return err
-		}
+		name := personOf(e.login).Name
 		var sheet struct {
 			Agreed      bool
 			Differences []struct{ What string }
 		}
 		body := map[string]any{"station": r.form.Stations[0].Name, "count": e.sheet}
-		if err := c.Post(r.ctx, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet); err != nil {
-			return fmt.Errorf("%s 录入计票单：%w", c.Name, err)
+		if err := r.post(e.login, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet); err != nil {
+			return fmt.Errorf("%s 录入计票单：%w", name, err)
 		}
-		r.expect(c.Name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
+		r.expect(name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
 	}
 	if err := r.answer(r.organiser, election.Count.Name, procedure.Submit, ""); err != nil {
 		return err

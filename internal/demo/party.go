@@ -8,21 +8,17 @@ import (
 
 // playPartyElection plays the election of 槐荫社区's Party organisation. 37 of 46 members attend, just the quorum. 24 votes
 // elect, 23 only if a majority of those present suffices (the street decides), and 18 do not.
-func (p *player) playPartyElection() error {
+func (p *player) playPartyElection() (err error) {
 	const secretary, office = "sq0101.jing", "jd01.jin"
 	departments := map[string]string{"XW-ZZB": "zzb.he", "XW-JW": "jw.cao"}
 	if err := p.advanceTo("2026-09-07 09:30"); err != nil {
 		return err
 	}
-	c, err := p.clientFor(secretary)
-	if err != nil {
-		return err
-	}
 	form := party.Form{Term: 5, Day: calendar.Date{Year: 2026, Month: 9, Day: 16}, Seats: 5}
-	if p.number, err = c.File(p.ctx, party.Kind, form); err != nil {
+	if p.number, err = p.file(secretary, party.Kind, form); err != nil {
 		return err
 	}
-	p.logf("槐荫社区党组织（%s）请示换届，编号 %s", c.Name, p.number)
+	p.logf("槐荫社区党组织（%s）请示换届，编号 %s", personOf(secretary).Name, p.number)
 	fill := func(login, stage string, answer procedure.Answer) error {
 		return p.answerWithBody(login, stage, answer, map[string]any{"form": form})
 	}
@@ -61,11 +57,10 @@ func (p *player) playPartyElection() error {
 	if err := p.answerWithFile(secretary, party.Session.Name, procedure.Submit, "委员会第一次会议记录.pdf", "", form); err != nil {
 		return err
 	}
-	if err := p.answer(office, party.Approval.Name, procedure.Agree, ""); err != nil {
-		return err
-	}
-	if err := p.answer(secretary, party.Handover.Name, procedure.Submit, ""); err != nil {
-		return err
-	}
-	return p.expectResult("槐荫社区党组织", "新一届党组织已产生：应选 5 人，当选 5 人")
+	return runSteps(
+		p.answerStep(party.Approval.Name, procedure.Agree, "", office),
+		p.answerStep(party.Handover.Name, procedure.Submit, "", secretary),
+		func() error {
+			return p.expectResult("槐荫社区党组织", "新一届党组织已产生：应选 5 人，当选 5 人")
+		})
 }

@@ -72,7 +72,7 @@ func (a *agenda) play() error {
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := newHomeCareBuyer(a.newStory()) // this story advances the clock itself
 	b.meanwhile = a.runUntil
-	if err := runSteps(func() error { return b.advanceTo("2026-08-03 09:10") }, b.filePurchase, b.playReviews); err != nil {
+	if err := runSteps(b.advanceStep("2026-08-03 09:10"), b.filePurchase, b.playReviews); err != nil {
 		return err
 	}
 	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)
@@ -86,7 +86,7 @@ func (a *agenda) runUntil(to time.Time) error {
 			a.month = e.day.Month
 			fmt.Fprintf(a.progress, "正在准备演示：%d 月的办件…\n", a.month)
 		}
-		if err := runSteps(func() error { return a.advanceTo(e.day.String() + " 10:00") }, e.do); err != nil {
+		if err := runSteps(a.advanceStep(e.day.String()+" 10:00"), e.do); err != nil {
 			return fmt.Errorf("%s：%w", e.day, err)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
@@ -23,16 +22,18 @@ import (
 
 // fileStep returns a step that files a case and makes it the player's current one.
 func (p *player) fileStep(login string, kind procedure.Kind, form any) func() error {
-	return func() error {
-		c, err := p.clientFor(login)
-		if err == nil {
-			p.number, err = c.File(p.ctx, kind, form)
-		}
+	return func() (err error) {
+		p.number, err = p.file(login, kind, form)
 		if problem, ok := errors.AsType[*apiclient.Problem](err); ok {
 			return fmt.Errorf("%s：%w %v", kind, err, problem.Errors)
 		}
 		return err
 	}
+}
+
+// advanceStep returns a step that calls advanceTo.
+func (p *player) advanceStep(moment string) func() error {
+	return func() error { return p.advanceTo(moment) }
 }
 
 // sendStep returns a step that sends a request and discards the response.
@@ -116,7 +117,7 @@ func (a *agenda) planAdmission(m application) {
 	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
 	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
 	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
-	f.Contact = People()[slices.IndexFunc(People(), func(p Person) bool { return p.Login == m.by })].Name
+	f.Contact = personOf(m.by).Name
 	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
 	a.planInWeek(n, p.fileStep(m.by, admission.Kind, f))
 	switch m.fate {

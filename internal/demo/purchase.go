@@ -83,24 +83,18 @@ func (b *buyer) getSchedule() (map[string]procedure.DayStep, error) {
 
 // advanceToDueDay checks that a stage's task is due on day, and advances the clock to it.
 func (b *buyer) advanceToDueDay(stage, day string) error {
-	got, err := b.dueDay(stage)
-	if err != nil {
+	s, _ := purchase.Procedure().Stage(stage)
+	if err := b.expectDueDay(stage, s.Title+"的最后一天", day); err != nil {
 		return err
 	}
-	s, _ := purchase.Procedure().Stage(stage)
-	b.expect(s.Title+"的最后一天", got, day)
 	return b.advanceTo(day + " 10:00")
 }
 
 // fileOverlongService checks that a service of 37 months is refused.
 func (b *buyer) fileOverlongService() error {
-	c, err := b.clientFor(buyerLogin)
-	if err != nil {
-		return err
-	}
 	long := b.form
 	long.Steady, long.Until = true, mustParseDate("2029-12-31")
-	_, err = c.File(b.ctx, purchase.Kind, long)
+	_, err := b.file(buyerLogin, purchase.Kind, long)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("37 个月的服务没有被拦下：%w", err)
@@ -109,16 +103,12 @@ func (b *buyer) fileOverlongService() error {
 	return nil
 }
 
-func (b *buyer) filePurchase() error {
-	c, err := b.clientFor(buyerLogin)
+func (b *buyer) filePurchase() (err error) {
+	b.number, err = b.file(buyerLogin, purchase.Kind, b.form)
 	if err != nil {
 		return err
 	}
-	b.number, err = c.File(b.ctx, purchase.Kind, b.form)
-	if err != nil {
-		return err
-	}
-	b.logf("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)
+	b.logf("梧桐里街道（%s）购买「%s」，编号 %s", personOf(buyerLogin).Name, b.form.Title, b.number)
 	return nil
 }
 
@@ -145,16 +135,11 @@ func (b *buyer) playReviews() error {
 		return err
 	}
 	b.expect("采购意向最迟公开", plan[purchase.Intent].Latest.String(), "2026-08-25")
-	if err := b.advanceTo("2026-08-25 10:00"); err != nil {
-		return err
-	}
-	if err := b.answer(buyerLogin, purchase.Publicity.Name, procedure.Publish, ""); err != nil {
-		return err
-	}
-	if err := b.answer("jd01.ren", purchase.General.Name, procedure.Agree, ""); err != nil {
-		return err
-	}
-	return b.answerAndAttach("jd01.ren", purchase.Focused.Name, procedure.Agree, "")
+	return runSteps(
+		b.advanceStep("2026-08-25 10:00"),
+		b.answerStep(purchase.Publicity.Name, procedure.Publish, "", buyerLogin),
+		b.answerStep(purchase.General.Name, procedure.Agree, "", "jd01.ren"),
+		func() error { return b.answerAndAttach("jd01.ren", purchase.Focused.Name, procedure.Agree, "") })
 }
 
 // inviteAndOpenOffers publishes the notice before the National Day break, and opens the offers after it.
@@ -222,17 +207,13 @@ func (b *buyer) evaluateAndAward() error {
 }
 
 // playChallenge files and rejects a 质疑, and checks that the signing waits for the answer.
-func (b *buyer) playChallenge() error {
+func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-02 10:00"); err != nil {
-		return err
-	}
-	c, err := b.clientFor(buyerLogin)
-	if err != nil {
 		return err
 	}
 	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: mustParseDate("2026-11-02"), About: purchasing.AboutOutcome, Points: "评分有误，请求复核。", Holds: true}
 	own := *b.player
-	if own.number, err = c.File(b.ctx, purchase.Challenge, letter); err != nil {
+	if own.number, err = b.file(buyerLogin, purchase.Challenge, letter); err != nil {
 		return err
 	}
 	b.letter = own.number
@@ -247,11 +228,9 @@ func (b *buyer) playChallenge() error {
 	b.logf("%s", d.Sentence.Text)
 	_, err = b.dueDay(purchase.Signed)
 	b.expect("质疑答复以前不能签订合同", err != nil, true)
-	day, err := own.dueDay(remedy.Answer.Name)
-	if err != nil {
+	if err := own.expectDueDay(remedy.Answer.Name, "答复质疑的最后一天", "2026-11-11"); err != nil {
 		return err
 	}
-	b.expect("答复质疑的最后一天", day, "2026-11-11")
 	if err := b.advanceTo("2026-11-11 10:00"); err != nil {
 		return err
 	}
@@ -286,12 +265,8 @@ func (b *buyer) fileLateComplaint() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
-	c, err := b.clientFor(financeLogin)
-	if err != nil {
-		return err
-	}
 	letter := remedy.Form{Purchase: b.number, Challenge: b.letter, By: b.form.Asked[1], Received: mustParseDate("2026-12-03"), Points: "不服质疑答复。"}
-	_, err = c.File(b.ctx, purchase.Complaint, letter)
+	_, err := b.file(financeLogin, purchase.Complaint, letter)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)

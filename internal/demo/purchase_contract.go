@@ -23,15 +23,11 @@ var milestoneItems = []contracts.Item{{Name: "送餐", Standard: "每周五次",
 
 // registerContract adds the number, the funds and the items to the prefilled contract, and registers it.
 func (b *buyer) registerContract() error {
-	c, err := b.clientFor(buyerLogin)
-	if err != nil {
-		return err
-	}
 	var awaited []struct {
 		Case  string
 		Terms contracts.Terms
 	}
-	if err := c.Get(b.ctx, "/contracts/awaited", &awaited); err != nil {
+	if err := b.get(buyerLogin, "/contracts/awaited", &awaited); err != nil {
 		return err
 	}
 	if len(awaited) != 1 || awaited[0].Case != b.number {
@@ -44,10 +40,10 @@ func (b *buyer) registerContract() error {
 	for i := range terms.Milestones {
 		terms.Milestones[i].Items = milestoneItems
 	}
-	if err := c.Post(b.ctx, "/contracts", terms, &b.contract); err != nil {
+	if err := b.post(buyerLogin, "/contracts", terms, &b.contract); err != nil {
 		return fmt.Errorf("登记合同：%w", err)
 	}
-	b.logf("梧桐里街道（%s）登记合同 %s，分 %d 期", c.Name, terms.Number, len(terms.Milestones))
+	b.logf("梧桐里街道（%s）登记合同 %s，分 %d 期", personOf(buyerLogin).Name, terms.Number, len(terms.Milestones))
 	return nil
 }
 

@@ -35,11 +35,9 @@ func (b *buyer) playService() error {
 				return err
 			}
 		}
-		day, err := b.dueDay(purchase.Payment.Name)
-		if err != nil {
+		if err := b.expectDueDay(purchase.Payment.Name, "支付的最后一天", part.pay); err != nil {
 			return err
 		}
-		b.expect("支付的最后一天", day, part.pay)
 		if err := b.payPart(i+1, today, part.pay); err != nil {
 			return err
 		}
@@ -52,14 +50,11 @@ func (b *buyer) playService() error {
 }
 
 func (b *buyer) evaluateAndArchive() error {
-	if err := b.answer(buyerLogin, purchase.Performance.Name, procedure.Submit, "服务 312 位老人，满意率 96%。"); err != nil {
-		return err
-	}
-	if err := b.answer(buyerLogin, purchase.Archive.Name, procedure.Submit, ""); err != nil {
-		return err
-	}
-	if err := b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档"); err != nil {
-		return err
-	}
-	return b.verifyEventLog()
+	return runSteps(
+		b.answerStep(purchase.Performance.Name, procedure.Submit, "服务 312 位老人，满意率 96%。", buyerLogin),
+		b.answerStep(purchase.Archive.Name, procedure.Submit, "", buyerLogin),
+		func() error {
+			return b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档")
+		},
+		b.verifyEventLog)
 }

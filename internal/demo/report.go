@@ -11,6 +11,7 @@ import (
 	"io"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 )
 
@@ -61,7 +62,7 @@ func (p *player) playBrokenLampReport() error {
 		}
 	}
 	return runSteps(
-		func() error { return p.advanceTo("2026-11-20 19:40") },
+		p.advanceStep("2026-11-20 19:40"),
 		p.reportStep(map[string]any{"topic": "路灯、楼道灯不亮", "what": "楼前的路灯两个晚上没有亮了。", "community": "0101", "place": "3-1 楼前", "phone": phone},
 			&r, nightPicture()),
 		func() error {
@@ -70,22 +71,22 @@ func (p *player) playBrokenLampReport() error {
 			if err != nil {
 				return err
 			}
-			p.expect("网格员的期限（24 小时）", t.Due.In(zone).Format("2006-01-02 15:04"), t.OpenedAt.In(zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
+			p.expect("网格员的期限（24 小时）", t.Due.In(calendar.Zone).Format("2006-01-02 15:04"), t.OpenedAt.In(calendar.Zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
 			p.expect("到哪一天", t.Day, "2026-11-21")
 			return nil
 		},
 		p.expectClockEndStep("total", "全程时限（5 个工作日）", "2026-11-27"),
 		reads("wg0101.gu", false),
-		func() error { return p.advanceTo("2026-11-21 09:30") },
+		p.advanceStep("2026-11-21 09:30"),
 		p.answerStep("grid", "up", "线路坏了，要请电工。", "wg0101.gu"),
 		p.expectDueDayStep("local", "社区的期限（2 个工作日）", "2026-11-24"),
 		p.expectClockEndStep("total", "上报以后的全程时限", "2026-11-27"),
 		reads("sq0101.tao", false),
-		func() error { return p.advanceTo("2026-11-23 15:00") },
+		p.advanceStep("2026-11-23 15:00"),
 		p.answerStep("local", "solved", "已换好线路，今晚起照常亮灯。", "sq0101.tao"),
 		p.expectDueDayStep("callback", "回访的期限（3 日）", "2026-11-26"),
 		reads("cy.ye", true),
-		func() error { return p.advanceTo("2026-11-23 19:00") },
+		p.advanceStep("2026-11-23 19:00"),
 		func() error {
 			f, err := resident.FollowReport(p.ctx, r.Code)
 			if err != nil || len(f.Asks) == 0 {
@@ -105,11 +106,7 @@ func (p *player) playBrokenLampReport() error {
 
 // expectDueDayStep returns a step that checks the due day of a stage's task.
 func (p *player) expectDueDayStep(stage, what, day string) func() error {
-	return func() error {
-		got, err := p.dueDay(stage)
-		p.expect(what, got, day)
-		return err
-	}
+	return func() error { return p.expectDueDay(stage, what, day) }
 }
 
 // expectClockEndStep returns a step that checks the last day of one of the case's clocks.

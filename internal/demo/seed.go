@@ -155,6 +155,12 @@ func People() []Person {
 	}, templateStaff()...)
 }
 
+// personOf returns the demo account with a login, which must exist.
+func personOf(login string) Person {
+	people := People()
+	return people[slices.IndexFunc(people, func(p Person) bool { return p.Login == login })]
+}
+
 // Seed fills an empty database with the district. It does nothing when the district is complete, and finishes what an earlier
 // seeding left undone. It leaves the database of a training district alone.
 func Seed(ctx context.Context, s Seeder, hash func(password string) (string, error)) error {
@@ -258,9 +264,6 @@ func seedLists(ctx context.Context, s Seeder) error {
 	}
 	return nil
 }
-
-// zone is where the story plays.
-var zone = calendar.Zone
 
 func morningOf(y int, m time.Month, d int) time.Time {
 	return time.Date(y, m, d, 9, 0, 0, 0, calendar.Zone)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
@@ -19,16 +20,12 @@ func (p *player) fileCounterExample() error {
 	if err := p.advanceTo("2026-09-07 09:05"); err != nil {
 		return err
 	}
-	c, err := p.clientFor("swj.zhou")
-	if err != nil {
-		return err
-	}
-	_, err = c.File(p.ctx, admission.Kind, CounterExample())
+	_, err := p.file("swj.zhou", admission.Kind, CounterExample())
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("负面清单没有拦住「商户扫码率 95%%」：%w", err)
 	}
-	p.logf("区商务局（%s）申请「商户扫码率 95%%」：被拦下", c.Name)
+	p.logf("区商务局（%s）申请「商户扫码率 95%%」：被拦下", personOf("swj.zhou").Name)
 	p.expect("负面清单拦截", problem.HasCode("admission.negative_list"), true)
 	for _, e := range problem.Errors {
 		if e.Code == "admission.negative_list" {
@@ -39,20 +36,14 @@ func (p *player) fileCounterExample() error {
 	return nil
 }
 
-func (p *player) fileAdmission() error {
-	c, err := p.clientFor("tjj.sun")
-	if err != nil {
-		return err
-	}
-	if p.number, err = c.File(p.ctx, admission.Kind, sampleform.Admission()); err != nil {
+func (p *player) fileAdmission() (err error) {
+	if p.number, err = p.file("tjj.sun", admission.Kind, sampleform.Admission()); err != nil {
 		return fmt.Errorf("申请：%w", err)
 	}
-	p.logf("区统计局（%s）申请「%s」，编号 %s", c.Name, sampleform.Admission().Title, p.number)
-	day, err := p.dueDay("formal-review")
-	if err != nil {
+	p.logf("区统计局（%s）申请「%s」，编号 %s", personOf("tjj.sun").Name, sampleform.Admission().Title, p.number)
+	if err := p.expectDueDay("formal-review", "形式审查期限", "2026-09-10"); err != nil {
 		return err
 	}
-	p.expect("形式审查期限", day, "2026-09-10")
 	return p.answer("office.qian", "formal-review", procedure.Accept, "")
 }
 
@@ -66,43 +57,21 @@ func (p *player) playHearings() error {
 			p.expect("审批时限（自受理起 15 个工作日）", k.Deadline.Day.String(), "2026-09-28")
 		}
 	}
-	if err := p.advanceTo("2026-09-08 10:00"); err != nil {
-		return err
-	}
-	if err := p.answerAll("street-hearing", procedure.Agree, "", "jd01.jin", "jd02.wei"); err != nil {
-		return err
-	}
-	if err := p.advanceTo("2026-09-10 10:00"); err != nil {
-		return err
-	}
-	for i, login := range directors {
-		a, opinion := procedure.Agree, ""
-		if i == 4 {
-			a, opinion = procedure.AgreeIf, "经费先到位"
-		}
-		if err := p.answer(login, "community-hearing", a, opinion); err != nil {
-			return err
-		}
-	}
-	return nil
+	return runSteps(
+		p.advanceStep("2026-09-08 10:00"),
+		p.answerStep("street-hearing", procedure.Agree, "", "jd01.jin", "jd02.wei"),
+		p.advanceStep("2026-09-10 10:00"),
+		p.answerStep("community-hearing", procedure.Agree, "", directors[:4]...),
+		p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位", directors[4]))
 }
 
 func (p *player) playDecision() error {
-	if err := p.advanceTo("2026-09-18 10:00"); err != nil {
-		return err
-	}
-	if err := p.answerAll("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"); err != nil {
-		return err
-	}
-	if err := p.advanceTo("2026-09-28 15:00"); err != nil {
-		return err
-	}
-	if err := p.answer("lxh.zhao", "decision", procedure.AgreeIf, "经费先到位，再下达"); err != nil {
-		return err
-	}
-	day, err := p.dueDay("publication")
-	p.expect("公布期限", day, "2026-10-10")
-	return err
+	return runSteps(
+		p.advanceStep("2026-09-18 10:00"),
+		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"),
+		p.advanceStep("2026-09-28 15:00"),
+		p.answerStep("decision", procedure.AgreeIf, "经费先到位，再下达", "lxh.zhao"),
+		p.expectDueDayStep("publication", "公布期限", "2026-10-10"))
 }
 
 func (p *player) publishAdmission() error {
@@ -135,50 +104,35 @@ func nextListVersion(v record.ListVersion) string {
 func (p *player) getCurrentList() (record.ListVersion, error) {
 	var v record.ListVersion
 	err := p.get("office.qian", "/lists/"+District+"/versions/current", &v)
-	v.Published = v.Published.In(zone)
+	v.Published = v.Published.In(calendar.Zone)
 	return v, err
 }
 
 // playHandover plays the funding and the handover; one community refuses until its money has arrived.
 func (p *player) playHandover() error {
-	if err := p.advanceTo("2026-10-12 10:00"); err != nil {
-		return err
-	}
 	pay := func() error {
 		return p.answerWithFile("tjj.sun", "funding", procedure.Paid, "拨付凭证.pdf", "", nil)
 	}
-	if err := pay(); err != nil {
+	return runSteps(
+		p.advanceStep("2026-10-12 10:00"),
+		pay,
+		p.advanceStep("2026-10-13 10:00"),
+		p.answerStep("handover", procedure.Missing, "", "sq0202.zou"),
+		p.expectStateStep("费未到时的状态", procedure.Running),
+		p.answerStep("handover", procedure.Received, "", directors[:4]...),
+		p.advanceStep("2026-10-14 10:00"),
+		pay,
+		p.answerStep("handover", procedure.Received, "", "sq0202.zou"),
+		p.expectStateStep("经费全部到位后的状态", procedure.Executing))
+}
+
+// expectStateStep returns a step that checks the state of the case.
+func (p *player) expectStateStep(what string, want procedure.CaseState) func() error {
+	return func() error {
+		d, err := p.getCase()
+		p.expect(what, d.Case.State, want)
 		return err
 	}
-	if err := p.advanceTo("2026-10-13 10:00"); err != nil {
-		return err
-	}
-	if err := p.answer("sq0202.zou", "handover", procedure.Missing, ""); err != nil {
-		return err
-	}
-	d, err := p.getCase()
-	if err != nil {
-		return err
-	}
-	p.expect("费未到时的状态", d.Case.State, procedure.Running)
-	if err := p.answerAll("handover", procedure.Received, "", directors[:4]...); err != nil {
-		return err
-	}
-	if err := p.advanceTo("2026-10-14 10:00"); err != nil {
-		return err
-	}
-	if err := pay(); err != nil {
-		return err
-	}
-	if err := p.answer("sq0202.zou", "handover", procedure.Received, ""); err != nil {
-		return err
-	}
-	d, err = p.getCase()
-	if err != nil {
-		return err
-	}
-	p.expect("经费全部到位后的状态", d.Case.State, procedure.Executing)
-	return nil
 }
 
 func (p *player) playUntilExpiry() error {
@@ -205,7 +159,7 @@ func (p *player) playUntilExpiry() error {
 	p.expect("结束状态", d.Case.State, procedure.Completed)
 	p.expect("结果", d.Case.Result, "到期自动退出")
 	if d.Case.ClosedAt != nil {
-		p.expect("退出时间", d.Case.ClosedAt.In(zone).Format("2006-01-02"), "2026-12-21")
+		p.expect("退出时间", d.Case.ClosedAt.In(calendar.Zone).Format("2006-01-02"), "2026-12-21")
 	}
 	v, err := p.getCurrentList()
 	if err != nil {

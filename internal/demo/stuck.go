@@ -49,16 +49,12 @@ func (s *incidentStory) advanceBy(d time.Duration) error {
 
 // fileApplication files an application of 区统计局 that asks one community.
 func (s *incidentStory) fileApplication(what, community string) (string, error) {
-	c, err := s.clientFor("tjj.sun")
-	if err != nil {
-		return "", err
-	}
 	now, err := s.now()
 	if err != nil {
 		return "", err
 	}
 	f := sampleform.AdmissionOn(calendar.DateOf(now), "卡点演示 "+s.tag+"："+what, community)
-	number, err := c.File(s.ctx, admission.Kind, f)
+	number, err := s.file("tjj.sun", admission.Kind, f)
 	if err != nil {
 		return "", fmt.Errorf("%s：%w", what, err)
 	}

@@ -76,10 +76,6 @@ func (s *incidentStory) waitForWorkers() error {
 
 // applyRepair applies an operator's repair to the case of an incident. 督查 confirms an irreversible one.
 func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) error {
-	c, err := s.clientFor("ops.bai")
-	if err != nil {
-		return err
-	}
 	var r struct {
 		Results []struct {
 			Case, Text string
@@ -93,7 +89,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 			return err
 		}
 		order["version"] = t.Version
-		err := c.Post(s.ctx, "/incidents/"+t.ID+"/remedies", order, &r)
+		err := s.post("ops.bai", "/incidents/"+t.ID+"/remedies", order, &r)
 		if err == nil {
 			break
 		}
@@ -102,12 +98,8 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 		}
 	}
 	if r.Pending != "" {
-		second, err := s.clientFor("dc.hua")
-		if err != nil {
-			return err
-		}
-		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n", c.Name, second.Name)
-		if err := second.Post(s.ctx, "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r); err != nil {
+		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n", personOf("ops.bai").Name, personOf("dc.hua").Name)
+		if err := s.post("dc.hua", "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r); err != nil {
 			return err
 		}
 	}

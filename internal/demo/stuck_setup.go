@@ -126,24 +126,20 @@ func (s *incidentStory) makeUndelivered() error {
 	if err := s.setFault("delivery", number, true); err != nil {
 		return err
 	}
-	c, err := s.clientFor("wjj.wu")
-	if err != nil {
-		return err
-	}
 	var old notifySettings
-	if err := c.Get(s.ctx, "/me/notify", &old); err != nil {
+	if err := s.get("wjj.wu", "/me/notify", &old); err != nil {
 		return err
 	}
 	s.savedSettings = &old
 	texts := notifySettings{Channels: []string{"sms"}, Phone: "13800000000", From: "21:00", To: "08:00"}
-	if err := c.Do(s.ctx, "PUT", "/me/notify", texts, nil); err != nil {
+	if err := s.send("wjj.wu", "PUT", "/me/notify", texts, nil); err != nil {
 		return fmt.Errorf("短信：%w", err)
 	}
 	target := map[string]any{"unit": "XW-WJJ", "user": "wjj.wu"}
 	if err := s.actOnCase("tjj.sun", number, map[string]any{"action": procedure.ActCopy, "target": target}); err != nil {
 		return err
 	}
-	s.logf("%s 抄送 %s，短信被拒收（演示故障）", number, c.Name)
+	s.logf("%s 抄送 %s，短信被拒收（演示故障）", number, personOf("wjj.wu").Name)
 	s.addIncident("undelivered", number, func(t *stagedIncident) error {
 		if err := s.setFault("delivery", number, false); err != nil {
 			return err

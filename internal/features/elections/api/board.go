@@ -85,8 +85,7 @@ func (s *Service) listAllCases(ctx context.Context, f record.CaseFilter) ([]reco
 
 // listElections returns a page of the open elections: failed ones first, then late ones, then by election day.
 func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
-	open := true
-	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: new(true), Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}

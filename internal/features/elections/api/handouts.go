@@ -245,8 +245,7 @@ type CommunityAttendance struct {
 
 // getLiveTurnout returns the live turnout of the communities whose last ballot has no result yet.
 func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Reply[VotingNow], error) {
-	open := true
-	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: new(true), Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}

@@ -91,11 +91,8 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 	if o.Answers, err = roll.Answers(ctx, s.TableAnswers, f.place.Community, upload.Answers); err != nil {
 		return electorate.Report{}, err
 	}
-	for voters, err := range electorate.Pages(ctx, s.Electorates, f.kase.Number) {
-		if err != nil {
-			return electorate.Report{}, err
-		}
-		o.Current = append(o.Current, voters...)
+	if o.Current, err = electorate.AllVoters(ctx, s.Electorates, f.kase.Number); err != nil {
+		return electorate.Report{}, err
 	}
 	o.Add = add
 	return electorate.Read(upload.Name, upload.Content, o)
@@ -217,12 +214,9 @@ func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.
 	if former == nil {
 		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeFormer, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
 	}
-	var voters []electorate.Elector
-	for page, err := range electorate.Pages(ctx, s.Electorates, former.Case) {
-		if err != nil {
-			return nil, err
-		}
-		voters = append(voters, page...)
+	voters, err := electorate.AllVoters(ctx, s.Electorates, former.Case)
+	if err != nil {
+		return nil, err
 	}
 	electorate.AssignNumbers(voters)
 	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})

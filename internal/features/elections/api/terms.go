@@ -89,13 +89,8 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 		if !seen || in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path}) {
 			continue
 		}
-		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.IsBelowAny(t.Path, enters)}
-		if !t.Ends.IsZero() {
-			v.Ends = t.Ends.String()
-		}
-		if !t.Elected.IsZero() {
-			v.Elected = t.Elected.String()
-		}
+		v := TermView{Community: t.Community, Name: t.Name, Ends: t.Ends.String(), Elected: t.Elected.String(), Street: units[t.Street].Name,
+			Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.IsBelowAny(t.Path, enters)}
 		if !t.Entry.Ends.IsZero() {
 			v.EnteredBy = t.Entry.By
 		}

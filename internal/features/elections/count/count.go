@@ -73,12 +73,10 @@ func (b Ballot) Contests() []rules.Contest {
 // Result is the count of a ballot, with names.
 type Result electing.Tally
 
-// Held is the voting progress of a case: its last ballot with the sheets, and the last result, which may be that of
-// an earlier ballot.
+// Held is the voting progress of a case: its last ballot with the sheets.
 type Held struct {
 	Ballot Ballot
 	Sheets []Sheet
-	Result *Result
 }
 
 // Turnout returns how many ballot papers were issued and returned. During the count it covers only stations whose

@@ -52,15 +52,9 @@ func (c *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 		return err
 	}
 	if len(versions) == 0 {
-		var voters []Elector
-		for page, err := range Pages(ctx, c.Store, from) {
-			if err != nil {
-				return err
-			}
-			voters = append(voters, page...)
-		}
-		if len(voters) == 0 { // the roll is kept on paper
-			return nil
+		voters, err := AllVoters(ctx, c.Store, from)
+		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
+			return err
 		}
 		if _, err := c.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at}); err != nil {
 			return err

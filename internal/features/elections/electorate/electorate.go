@@ -234,6 +234,17 @@ func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, er
 	}
 }
 
+// AllVoters returns all voters of a roll, by number.
+func AllVoters(ctx context.Context, r Reader, number string) (all []Elector, _ error) {
+	for voters, err := range Pages(ctx, r, number) {
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, voters...)
+	}
+	return all, nil
+}
+
 // FindDuplicates returns the voters of a stored roll who are also on the roll of another community.
 func FindDuplicates(ctx context.Context, r Reader, number string, p Place) ([]Twice, error) {
 	var all []Twice

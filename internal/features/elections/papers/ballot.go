@@ -2,7 +2,6 @@ package papers
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -250,14 +249,8 @@ func (s Source) defineRecallBallot() document.Kind {
 func sampleDay() time.Time { return calendar.Date{Year: 2026, Month: 11, Day: 22}.Start() }
 
 func sampleContests() []rules.Contest {
-	names := func(list ...string) []string {
-		for i := range list {
-			list[i] = fmt.Sprint("示例-", list[i])
-		}
-		return list
-	}
-	return []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: names("丁一", "王槐")}, {Office: rules.ViceChair, Seats: 1, Candidates: names("田荫", "江岸")},
-		{Office: rules.Member, Seats: 3, Candidates: names("于梧", "李桐", "葛成", "潘安")}}
+	return []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}}, {Office: rules.ViceChair, Seats: 1, Candidates: []string{"示例-田荫", "示例-江岸"}},
+		{Office: rules.Member, Seats: 3, Candidates: []string{"示例-于梧", "示例-李桐", "示例-葛成", "示例-潘安"}}}
 }
 
 func sampleBallots() Ballots {

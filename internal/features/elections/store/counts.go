@@ -3,7 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -86,19 +85,14 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 			return nil, fmt.Errorf("read the last ballots: %w", err)
 		}
 		for i, row := range rows {
-			if i+1 < len(rows) && rows[i+1].CaseNumber == row.CaseNumber && rows[i+1].Result != "" {
-				continue // neither the last one nor the last result
+			if i+1 < len(rows) && rows[i+1].CaseNumber == row.CaseNumber {
+				continue // not the last one
 			}
 			b, err := row.ballot()
 			if err != nil {
 				return nil, err
 			}
-			held := all[row.CaseNumber]
-			held.Ballot = b
-			if b.Result != nil {
-				held.Result = b.Result
-			}
-			all[row.CaseNumber] = held
+			all[row.CaseNumber] = count.Held{Ballot: b}
 		}
 		var sheets []sheetRow
 		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error; err != nil {
@@ -152,13 +146,12 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 			return err
 		}
 		key := sheetRow{CaseNumber: number, N: n, Round: b.Round, Station: station}
-		var old sheetRow
-		found := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station).Take(&old).Error
-		if found != nil && !errors.Is(found, gorm.ErrRecordNotFound) {
-			return fmt.Errorf("read the count sheet: %w", found)
+		old, found, err := db.Optional[sheetRow](tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station), "the count sheet")
+		if err != nil {
+			return err
 		}
 		sheet = count.Sheet{Station: station}
-		if found == nil {
+		if found {
 			if sheet, err = db.Decode[count.Sheet](old.Body); err != nil {
 				return err
 			}

@@ -3,7 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -93,15 +92,8 @@ func searchText(v electorate.Elector) rolls.Text {
 
 // readRoll returns the roll of a case, or the zero row if it has none.
 func readRoll(tx *gorm.DB, number string) (rollRow, error) {
-	var row rollRow
-	err := tx.Where("case_number = ?", number).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return rollRow{}, nil
-	}
-	if err != nil {
-		return row, fmt.Errorf("read the voters' roll: %w", err)
-	}
-	return row, nil
+	row, _, err := db.Optional[rollRow](tx.Where("case_number = ?", number), "the voters' roll")
+	return row, err
 }
 
 // Electorate returns the state of a case's roll, or the zero value if it has none.
@@ -151,12 +143,9 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 // FormerRoll returns the community's last settled roll before p.Day that is not erased, or the zero value.
 func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
-	err := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
-		Order("day DESC, case_number DESC").Limit(1).Find(&last).Error
-	if err != nil {
-		return electorate.Former{}, fmt.Errorf("look for the last roll of a community: %w", err)
-	}
-	return electorate.Former{Case: last.CaseNumber, Day: last.Day, Voters: last.Voters}, nil
+	result := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
+		Order("day DESC, case_number DESC").Limit(1).Find(&last)
+	return electorate.Former{Case: last.CaseNumber, Day: last.Day, Voters: last.Voters}, db.ErrorOf(result, "look for the last roll of a community")
 }
 
 // Compositions counts the voters of each case's newest roll by sex, Party membership and ethnicity.

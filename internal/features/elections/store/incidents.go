@@ -59,12 +59,9 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 
 // checkAdmission refuses a handout that the decisions about the ballot's stations rule out. The caller has locked the roll.
 func checkAdmission(tx *gorm.DB, number string, h electorate.Handout) error {
-	var row ballotRow
-	if err := tx.Where("case_number = ? AND n = ?", number, h.Ballot).Limit(1).Find(&row).Error; err != nil {
-		return fmt.Errorf("read the ballot: %w", err)
-	}
-	if row.N == 0 {
-		return nil
+	row, found, err := db.Optional[ballotRow](tx.Where("case_number = ? AND n = ?", number, h.Ballot), "the ballot")
+	if !found {
+		return err
 	}
 	b, err := row.ballot()
 	if err != nil || len(b.Incidents) == 0 {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -26,15 +25,12 @@ func (r objectionRow) encryptionLabel() string { return "objection " + r.ID }
 
 // RollObjections returns the objections to a roll, oldest first.
 func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorate.Appeal, error) {
-	var rows []objectionRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read objections: %w", err)
-	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row objectionRow) (electorate.Appeal, error) {
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id")
+	return db.List(q, "objections", func(row objectionRow) (electorate.Appeal, error) {
 		return rolls.Open[electorate.Appeal](people, row.encryptionLabel(), row.Body)
 	})
 }

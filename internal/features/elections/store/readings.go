@@ -31,10 +31,7 @@ func addVersion(tx *gorm.DB, s sheetRow) error {
 	if err == nil && last.Body != s.Body {
 		err = tx.Create(&sheetVersionRow{s.CaseNumber, s.N, s.Round, s.Station, last.Version + 1, s.Body}).Error
 	}
-	if err != nil {
-		return fmt.Errorf("keep the reading: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "keep the reading")
 }
 
 // CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
@@ -58,7 +55,7 @@ func (r *Reader) CountReadings(ctx context.Context, number string, n int) ([]cou
 		if !slices.Contains(bodies, s.Body) { // an earlier release that runs beside this one writes no versions
 			bodies = append(bodies, s.Body)
 		}
-		versions, err := db.Convert(bodies, func(body string) (count.Sheet, error) { return db.Decode[count.Sheet](body) })
+		versions, err := db.Convert(bodies, db.Decode[count.Sheet])
 		if err != nil {
 			return nil, err
 		}

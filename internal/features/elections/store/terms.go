@@ -37,13 +37,6 @@ func parseOptionalDay(text string) (calendar.Date, error) {
 	return calendar.ParseDate(text)
 }
 
-func formatOptionalDay(d calendar.Date) string {
-	if d.IsZero() {
-		return ""
-	}
-	return d.String()
-}
-
 // TermRules returns a district's legal figures for the terms of committees.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
 	loadRules := r.hooks[r.fullElectionKind()].TermRules
@@ -172,7 +165,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
-		rows = append(rows, termRow{Community: community, Ends: formatOptionalDay(e.Ends), Entered: e.On.String(), ByName: e.By})
+		rows = append(rows, termRow{Community: community, Ends: e.Ends.String(), Entered: e.On.String(), ByName: e.By})
 	}
 	slices.SortFunc(rows, byCommunity)
 	err := w.db.Script(ctx, func(c *db.Script) error {
@@ -190,10 +183,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 		}
 		return nil
 	})
-	if err != nil {
-		return fmt.Errorf("enter the terms: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "enter the terms")
 }
 
 // termAuditEntries returns the audit entries for changed ends of terms: one per street, covering all its communities.

@@ -92,7 +92,7 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	if err != nil {
 		return p, err
 	}
-	events, err := s.loadEvents(ctx, c.Number)
+	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return p, err
 	}
@@ -137,11 +137,7 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 }
 
 func viewPlacement(p placement.Placement) PlacementView {
-	v := PlacementView{Medium: p.Medium, Where: p.Where, Link: p.Link(), Text: p.Text(), By: p.By.Title(), At: p.At}
-	if !p.Day.IsZero() {
-		v.Day = p.Day.String()
-	}
-	return v
+	return PlacementView{Medium: p.Medium, Where: p.Where, Link: p.Link(), Day: p.Day.String(), Text: p.Text(), By: p.By.Title(), At: p.At}
 }
 
 // noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a purchase, and

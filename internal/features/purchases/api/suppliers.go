@@ -87,14 +87,14 @@ func (s *Service) supplierPages() http.Handler {
 		known        bool // only for suppliers who have signed in
 	}{
 		{get, "", s.homePage, false},
-		{get, "/register", s.showRegister, false},
+		{get, "/register", showEmptyForm(registerPage), false},
 		{post, "/register", s.registerSupplier, false},
-		{get, "/login", s.showSupplierLogin, false},
+		{get, "/login", showEmptyForm(loginPage), false},
 		{post, "/login", s.supplierLogin, false},
 		{post, "/logout", s.supplierLogout, false},
-		{get, "/password", s.showForgotten, false},
+		{get, "/password", showEmptyForm(forgottenPage), false},
 		{post, "/password", s.requestResetCode, false},
-		{get, "/password/new", s.showNewPassword, false},
+		{get, "/password/new", showEmptyForm(newPasswordPage), false},
 		{post, "/password/new", s.renewPassword, false},
 		{get, "/unit", s.showMandate, true},
 		{post, "/unit", s.uploadMandate, true},

@@ -44,12 +44,9 @@ func redirectBack(form rest.Form) supplierPage {
 	return supplierPage{next: suppliersPath}
 }
 
-func (s *Service) showRegister(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return registerPage(returnForm(v)), nil
-}
-
-func (s *Service) showSupplierLogin(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return loginPage(returnForm(v)), nil
+// showEmptyForm returns the handler that shows the page of a form before anything is typed.
+func showEmptyForm(page func(rest.Form) supplierPage) supplierHandler {
+	return func(_ context.Context, v supplierVisit) (supplierPage, error) { return page(returnForm(v)), nil }
 }
 
 // shownNoticeVersion returns the version of the privacy notice that the form showed.

@@ -55,7 +55,7 @@ func (s *Service) NotifySuppliers(ctx context.Context) error {
 		if t.changed.Before(since) {
 			continue
 		}
-		events, err := s.loadEvents(ctx, t.Number)
+		events, err := s.Reader.Events(ctx, t.Number, 0, 0)
 		failed = append(failed, err)
 		for _, e := range events {
 			if !e.At.Before(since) {

@@ -15,7 +15,7 @@ func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Su
 	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {
 		return nil, nil
 	}
-	events, err := s.loadEvents(ctx, t.Number)
+	events, err := s.Reader.Events(ctx, t.Number, 0, 0)
 	if err != nil {
 		return nil, err
 	}

@@ -43,14 +43,6 @@ func newPasswordPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "password", Title: "设置新密码", Form: form}
 }
 
-func (s *Service) showForgotten(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return forgottenPage(returnForm(v)), nil
-}
-
-func (s *Service) showNewPassword(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return newPasswordPage(returnForm(v)), nil
-}
-
 // describeCodeChannels names in Chinese the channels over which reset codes can be sent, or returns "".
 func (s *Service) describeCodeChannels() string {
 	var ways []string

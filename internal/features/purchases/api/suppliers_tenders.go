@@ -98,7 +98,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if err != nil {
 		return t, false, err
 	}
-	events, err := s.loadEvents(ctx, c.Number)
+	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return t, false, err
 	}
@@ -107,17 +107,6 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	}
 	s.tenders.put(c.Number, c.Seq, t)
 	return t, len(t.Rounds) > 0, nil
-}
-
-func (s *Service) loadEvents(ctx context.Context, number string) (all []procedure.Event, err error) {
-	const page = 500
-	for {
-		events, err := s.Reader.Events(ctx, number, int64(len(all)), page)
-		all = append(all, events...)
-		if err != nil || len(events) < page {
-			return all, err
-		}
-	}
 }
 
 // roundOf returns a round of a purchase as bidding.Safe identifies it.

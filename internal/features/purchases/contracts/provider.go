@@ -42,11 +42,3 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 	}
 	return found, nil
 }
-
-// describeRenaming returns the sentence that says why the provider differs from that of an earlier contract, or "".
-func (t Terms) describeRenaming() string {
-	if isBlank(t.Renamed) {
-		return ""
-	}
-	return "承接单位的名称或者代码与以前登记的不同：" + procedure.FullStop(t.Renamed)
-}

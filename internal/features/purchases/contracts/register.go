@@ -203,14 +203,6 @@ func (t Terms) budgetYear() int {
 	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
-// describeDistinction returns the sentence that says why the item was not counted with a similar one, or "".
-func (t Terms) describeDistinction() string {
-	if isBlank(t.Distinct) {
-		return ""
-	}
-	return "与相近品目的区别：" + procedure.FullStop(t.Distinct)
-}
-
 // Purchases returns cases, a unit's purchases from its cases, together with those that only its contract books have, for the
 // rule against splitting (化整为零). A contract that ended early counts with its final sum. The contract with the id except is
 // left out.

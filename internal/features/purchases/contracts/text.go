@@ -17,7 +17,8 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
 	case e.Agreed != nil:
-		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) + e.Agreed.describeDistinction() + e.Agreed.describeRenaming()
+		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) +
+			labelledSentence("与相近品目的区别：", e.Agreed.Distinct) + labelledSentence("承接单位的名称或者代码与以前登记的不同：", e.Agreed.Renamed)
 	case e.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.describeFeedback()
 	case e.Acceptance != nil:
@@ -111,10 +112,15 @@ func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 		return ""
 	}
 	text := fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
-	if isBlank(a.WhyEarly) {
-		return text
+	return text + labelledSentence("提前完成的情况：", a.WhyEarly)
+}
+
+// labelledSentence returns a typed text as a sentence after a label, or "" if the text is blank.
+func labelledSentence(label, text string) string {
+	if isBlank(text) {
+		return ""
 	}
-	return text + "提前完成的情况：" + procedure.FullStop(a.WhyEarly)
+	return label + procedure.FullStop(text)
 }
 
 // Due is an obligation with a deadline.

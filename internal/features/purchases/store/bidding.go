@@ -214,16 +214,13 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 
 // EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It refuses before
 // until.
-func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]bidding.Sealed, error) {
-	var rows []offerRow
-	err := w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
+func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) (offers []bidding.Sealed, err error) {
+	err = w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {
 			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
 		}
-		return db.ErrorOf(tx.Where("round = ?", round).Order("at, bidder").Find(&rows), "read the offers")
+		offers, err = db.List(tx.Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.toSealed)
+		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return db.Convert(rows, offerRow.toSealed)
+	return offers, err
 }

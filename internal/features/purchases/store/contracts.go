@@ -3,9 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -92,8 +89,7 @@ func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 
 // chainHash returns the hash of an entry, which covers all entries before it.
 func chainHash(before, body string) string {
-	sum := sha256.Sum256([]byte(before + "\n" + body))
-	return hex.EncodeToString(sum[:])
+	return db.Hash([]byte(before + "\n" + body))
 }
 
 // WriteContract validates an entry and appends it to a contract's book; an entry with terms creates the book. It refuses an
@@ -113,15 +109,13 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		if err != nil {
 			return err
 		}
-		var row contractRow
-		err = db.ForUpdate(tx).Where("id = ?", id).Take(&row).Error
-		switch {
-		case errors.Is(err, gorm.ErrRecordNotFound) && e.Agreed != nil:
-			return db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
-		case errors.Is(err, gorm.ErrRecordNotFound):
-			return noContractError()
-		case err != nil:
-			return fmt.Errorf("lock a contract: %w", err)
+		missing := noContractError()
+		if e.Agreed != nil {
+			missing = db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
+		}
+		row, err := db.One[contractRow](db.ForUpdate(tx).Where("id = ?", id), "a contract", missing)
+		if err != nil {
+			return err
 		}
 		before, err := loadBook(tx, row)
 		if err != nil {

@@ -78,20 +78,17 @@ func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Fo
 const maxCleared = 200
 
 // UnclearedOffers returns up to maxCleared former offers whose files are due for deletion.
-func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]bidding.Former, error) {
-	var rows []formerRow
-	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
+func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) (offers []bidding.Former, err error) {
+	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
 		}
 		due := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared)
-		return db.ErrorOf(due.Find(&rows), "look for files to delete")
+		offers, err = db.List(due, "the offers with files to delete", formerRow.toFormer)
+		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return db.Convert(rows, formerRow.toFormer)
+	return offers, err
 }
 
 // ClearOffer records that the files of a former offer are deleted.

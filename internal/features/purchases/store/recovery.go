@@ -148,11 +148,8 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 
 // Reset returns the reset code that was last sent to a supplier. Its Code is empty if there is none.
 func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, error) {
-	var row resetRow
-	if err := r.db.Read(ctx).Where("supplier = ? AND by_name = ''", supplier).Limit(1).Find(&row).Error; err != nil {
-		return bidding.Reset{}, fmt.Errorf("read a code for a new password: %w", err)
-	}
-	return bidding.Reset{Code: row.Code, Until: db.Moment(row.Until)}, nil
+	row, _, err := db.Optional[resetRow](r.db.Read(ctx).Where("supplier = ? AND by_name = ''", supplier), "a code for a new password")
+	return bidding.Reset{Code: row.Code, Until: db.Moment(row.Until)}, err
 }
 
 // SaveReset stores a supplier's reset code, replacing any earlier one.

@@ -109,12 +109,9 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 		return m, err
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var row mandateRow
-		if err := db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id).Limit(1).Find(&row).Error; err != nil {
-			return fmt.Errorf("lock a mandate: %w", err)
-		}
-		if row.ID == "" {
-			return db.NotFound(bidding.CodeMandate, "没有这份授权委托书。")
+		row, err := db.One[mandateRow](db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id), "a mandate", db.NotFound(bidding.CodeMandate, "没有这份授权委托书。"))
+		if err != nil {
+			return err
 		}
 		if m, err = row.toMandate(); err != nil {
 			return err

@@ -13,11 +13,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	if stage != Decision.Name {
 		return nil, nil
 	}
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
-		return nil, err
-	}
-	form, err := Parse(filed.Form)
+	_, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || form.End.IsZero() || !calendar.DateOf(now).After(form.End) {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, Alike: i.Alike, RefusedAnswers: i.RefusedAnswers, Publishes: i.Publishes,
+		Check: i.Check, File: procedure.FileParsed(Parse, i.File), Alike: i.Alike, RefusedAnswers: i.RefusedAnswers, Publishes: i.Publishes,
 		ListEntry: i.ListEntry, ListNotice: i.ListNotice,
 	}
 }
@@ -157,11 +157,7 @@ func filedOn(who procedure.Filer) calendar.Date {
 }
 
 // File returns the filing and the title of an application. A reapplication is linked to the first application for its work.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -14,15 +14,13 @@ type intake struct{ polling.Reads }
 // Intake returns the functions that validate and file proposed votes.
 func Intake(r polling.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: i.Check, File: i.File, ReadFormerNotice: i.ReadFormerNotice}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
+	}
 }
 
 // Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and plans its timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
@@ -94,11 +92,7 @@ func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.
 }
 
 // File returns the filing and the title of a vote.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -14,16 +14,15 @@ type intake struct{ procedure.Reads }
 // Intake returns the functions that validate, file and forecast revisions of a convention, and that preview their notices.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, Suppose: i.Suppose}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
+		Announce: procedure.AnnounceParsed(Facts.announce), Suppose: i.Suppose,
+	}
 }
 
 // Check validates the form at its stage. For a new filing it also claims the community, blocks a second open revision and plans
 // the timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
 	if who.Stage == Assembly.Name && who.Case != "" {
 		found, err := i.checkMeetingDay(ctx, who.Case, form.Held)
@@ -81,11 +80,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 }
 
 // File returns the filing and the title of a revision.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -1,10 +1,6 @@
 package convention
 
-import (
-	"encoding/json"
-
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // DisplayNotice returns the title of a display period and its notice. what is the notice's code.
 func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
@@ -33,16 +29,12 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// Announce returns the notice that an answer to a stage would publish, if any.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
+// announce returns the notice that an answer to a stage would publish, if any.
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := f.noticeForAnswer(stage, answer)
 	if what == "" {
-		return nil, nil
+		return nil
 	}
 	_, p := f.DisplayNotice(what)
-	return []procedure.Posted{p}, nil
+	return []procedure.Posted{p}
 }

@@ -19,17 +19,14 @@ type intake struct{ Shared }
 func Intake(r electing.Reads) procedure.Intake {
 	i := newIntake(r)
 	all := i.Intake()
-	all.Check, all.File, all.Inherit, all.Winners = i.Check, i.File, i.Inherit, i.Winners
+	all.Check, all.File = procedure.CheckParsed(Parse, i.Check), procedure.FileParsed(Parse, i.File)
+	all.Inherit, all.Winners = i.Inherit, i.Winners
 	return all
 }
 
 // Check validates the form of a running election at its stage, or a new filing. For a new filing it also claims the community's
 // committee and plans the days.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if who.Case != "" {
 		return form.CheckStage(ctx, i, who, now)
 	}
@@ -176,11 +173,7 @@ func ClaimCommittee(ctx context.Context, community string) error {
 }
 
 // File returns the filing and the title of an election. For a running case, the facts are those that hold after the answer.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, form.Community, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -172,14 +172,10 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 	return all
 }
 
-// previewNotices returns the notices that an answer publishes, without the parts that name people.
-func previewNotices(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
+// announce returns the notices that an answer publishes, without the parts that name people.
+func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
 	if IsIncident(stage) {
-		return f.Decided.Notices(answer), nil
+		return f.Decided.Notices(answer)
 	}
 	hung := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {
@@ -189,7 +185,7 @@ func previewNotices(facts []byte, stage string, answer procedure.Answer, on proc
 	for i, h := range hung {
 		posted[i] = f.Notice(h.What, on.Tally)
 	}
-	return posted, nil
+	return posted
 }
 
 // listNoticeSeries returns all notices that an election or a by-election can have.

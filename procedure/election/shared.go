@@ -31,7 +31,7 @@ func Hooks(r electing.Reads) electing.Hooks {
 func (i Shared) Intake() procedure.Intake {
 	return procedure.Intake{
 		Parties: i.listParties, RefusedAnswers: i.listRefusedReviewAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
-		Announce: previewNotices, WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
 	}
 }
 

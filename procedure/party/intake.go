@@ -21,17 +21,14 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 	}
 }
 
 // Check validates the form at its stage, and proposes the rows of a count sheet. For a new filing it also runs checkMayStart and
 // plans the timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Check{}, err
@@ -170,11 +167,7 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 }
 
 // File returns the filing and the title of a Party election.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	home := form.electingCommunity(who.Actor.Unit)
 	names, err := i.UnitNames(ctx, home)
 	if err != nil {

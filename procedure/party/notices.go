@@ -1,10 +1,6 @@
 package party
 
-import (
-	"encoding/json"
-
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // Notice returns the notice with the code what. WriteNotice adds the names when it is recorded.
 func (f Facts) Notice(what string) procedure.Posted {
@@ -18,19 +14,15 @@ func (f Facts) Notice(what string) procedure.Posted {
 	return p
 }
 
-// Announce returns the notice that an answer publishes, if any: of a new day, of the candidates or of the result.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err == nil && stage == MoveDay.Name && answer == procedure.Submit {
-		return []procedure.Posted{f.Notice(NoticeMoved)}, nil
-	} else if err != nil || answer != procedure.Agree {
-		return nil, err
+// announce returns the notice that an answer publishes, if any: of a new day, of the candidates or of the result.
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+	switch {
+	case stage == MoveDay.Name && answer == procedure.Submit:
+		return []procedure.Posted{f.Notice(NoticeMoved)}
+	case stage == Approve.Name && answer == procedure.Agree:
+		return []procedure.Posted{f.Notice(NoticeCandidates)}
+	case stage == Approval.Name && answer == procedure.Agree:
+		return []procedure.Posted{f.Notice(NoticeResult)}
 	}
-	switch stage {
-	case Approve.Name:
-		return []procedure.Posted{f.Notice(NoticeCandidates)}, nil
-	case Approval.Name:
-		return []procedure.Posted{f.Notice(NoticeResult)}, nil
-	}
-	return nil, nil
+	return nil
 }

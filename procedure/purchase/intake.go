@@ -18,18 +18,14 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Recheck: i.Recheck, LockedFields: i.LockedFields,
-		NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice, ChildForm: i.ChildForm,
-		RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
+		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
+		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
 	}
 }
 
 // Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
@@ -151,11 +147,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 }
 
 // File returns the filing and the title of a purchase, with the agent's mandate if the form names an agent.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

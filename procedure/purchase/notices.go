@@ -2,7 +2,6 @@ package purchase
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
@@ -173,17 +172,13 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.Name: NoticeStart, Change.Name: NoticeChange, Contract.Name: NoticeContract, Acceptance.Name: NoticeAccepted,
 	TerminationNotice.Name: NoticeTerminated, Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
 
-// Announce returns the notice that an answer will publish, if any.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
+// announce returns the notice that an answer will publish, if any.
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
 	if what == "" || answer == procedure.Return || answer == procedure.Abandon {
-		return nil, nil
+		return nil
 	}
-	return []procedure.Posted{f.Notice(what)}, nil
+	return []procedure.Posted{f.Notice(what)}
 }
 
 // awardedPlace returns the winner's place from the code of a result notice; 0 for any other notice.

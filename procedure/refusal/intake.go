@@ -16,15 +16,11 @@ type intake struct{ procedure.Reads }
 // Intake returns the functions that validate and file refusals.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: i.Check, File: i.File}
+	return procedure.Intake{Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File)}
 }
 
 // Check validates a refusal against the district's lists, returns the matching items, and proposes the date and the reason.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	today := calendar.DateOf(now)
 	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
 	if err != nil {
@@ -67,11 +63,7 @@ func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter strin
 }
 
 // File returns the filing, which holds the text of the receipt, and the title of a refusal.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit, form.Department)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -15,15 +15,11 @@ type intake struct{ procedure.Reads }
 // Intake returns the functions that validate, file and preview revisions of the district's list.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: i.Check, File: i.File, Publishes: i.Publishes}
+	return procedure.Intake{Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes}
 }
 
 // Check validates a revision against the current list, and proposes keywords for each added or changed item.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Check, error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return procedure.Check{}, err
@@ -38,11 +34,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ ti
 }
 
 // File returns the filing and the title of a revision, with default keywords filled in.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -17,7 +17,8 @@ type intake struct{ election.Shared }
 func Intake(r electing.Reads) procedure.Intake {
 	i := newIntake(r)
 	all := i.Intake()
-	all.Check, all.File, all.Inherit = i.Check, i.File, i.Inherit
+	all.Check, all.File = procedure.CheckParsed(Parse, i.Check), procedure.FileParsed(Parse, i.File)
+	all.Inherit = i.Inherit
 	return all
 }
 
@@ -38,11 +39,7 @@ func newIntake(r electing.Reads) intake {
 
 // Check validates the form at its stage against the current committee, which it claims. It proposes values for the scheme, and
 // plans the timetable of a new filing.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Check{}, err
@@ -158,11 +155,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 }
 
 // File returns the filing and the title of a by-election. For a running case, the facts are those that hold after the answer.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err

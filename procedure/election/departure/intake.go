@@ -2,7 +2,6 @@ package departure
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
 	"gongzhi/procedure"
@@ -17,7 +16,8 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 	}
 }
 
@@ -28,11 +28,7 @@ func Hooks(r electing.Reads) electing.Hooks {
 
 // Check validates the form at its stage against the current committee, which it claims. For a new filing it also checks that the
 // filer is the community or its street, and plans the timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var against Context
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
@@ -85,22 +81,18 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 }
 
 // File returns the filing and the title of a departure, with the current number of members and what the street must verify.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts := form.Facts(h.Community, h.Office, h.Figures)
-	left, err := i.membersLeft(ctx, raw)
+	c, err := committee.Load(ctx, i, form.Community)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if left.Known { // others may have left since it was filed
-		facts.Serving = left.Members + 1
+	if c.Known() { // others may have left since it was filed
+		facts.Serving = c.CountWithout(form.Name) + 1
 	}
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
@@ -111,13 +103,12 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce returns the notice that the seat is vacant if the answer publishes the change, and otherwise nil.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
-		return nil, err
+// announce returns the notice that the seat is vacant if the answer publishes the change, and otherwise nil.
+func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+	if stage != Change.Name || answer != procedure.Publish {
+		return nil
 	}
-	return []procedure.Posted{f.Notice(committee.VacancyNote(f.Serving-1, on.Figures))}, nil
+	return []procedure.Posted{f.Notice(committee.VacancyNote(f.Serving-1, on.Figures))}
 }
 
 // WriteNotice returns the name of the member who has left, to be appended to the notice.

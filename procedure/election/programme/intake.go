@@ -64,16 +64,14 @@ type intake struct {
 // Intake returns the functions that validate and file programmes.
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r, election.Intake(r), party.Intake(r)}
-	return procedure.Intake{Check: i.Check, File: i.File}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check), File: procedure.FileParsed(procedure.Decode[Form], i.File),
+	}
 }
 
 // Check validates each community's elections as if they were filed separately. It reports a finding about the days once, and a
 // finding about one community with that community's name.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := procedure.Decode[Form](raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if n := len(form.Communities); n < 1 || n > maxCommunities {
 		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "communities",
 			Message: fmt.Sprintf("请选择 1 至 %d 个社区", maxCommunities)}}}, nil
@@ -177,11 +175,7 @@ func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]p
 }
 
 // File returns the filing and the title of a programme.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := procedure.Decode[Form](raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

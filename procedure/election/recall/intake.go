@@ -3,7 +3,6 @@ package recall
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,8 +23,8 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice,
-		PlanDays: i.PlanDays, Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
 	}
 }
 
@@ -41,11 +40,7 @@ func pollingHours(raw []byte) (string, error) {
 
 // Check validates the form at its stage against the current committee, which it claims, and against earlier recalls. For a new
 // filing it also checks that the filer is the community or its street, and plans the timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
 	}
@@ -179,11 +174,7 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 }
 
 // File returns the filing and the title of a recall, with the current number of members and any decision about polling stations.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -210,26 +201,22 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the result or the vacancy.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
+// announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the result or the vacancy.
+func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
 	street := on.Signed != "" && on.Signed == f.Street
 	switch {
 	case election.IsIncident(stage):
-		return f.Decided.Notices(answer), nil
+		return f.Decided.Notices(answer)
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
-		return []procedure.Posted{f.Notice(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
+		return []procedure.Posted{f.Notice(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}
 	case stage == Witnesses.Name && answer == procedure.Agree:
-		return []procedure.Posted{f.Notice(electing.NoticeResult, on.Tally, street)}, nil
+		return []procedure.Posted{f.Notice(electing.NoticeResult, on.Tally, street)}
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
-		return []procedure.Posted{f.Notice(NoticeAgain, "", street)}, nil
+		return []procedure.Posted{f.Notice(NoticeAgain, "", street)}
 	case stage == Change.Name && answer == procedure.Publish:
-		return []procedure.Posted{f.Notice(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}, nil
+		return []procedure.Posted{f.Notice(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}
 	}
-	return nil, nil
+	return nil
 }
 
 // WriteNotice returns the part of a notice that the workflow does not know: members, reasons, defence, polling places or votes.

@@ -2,7 +2,6 @@ package ruling
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -188,13 +187,9 @@ func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int6
 	return all
 }
 
-// Announce returns the notices that an answer publishes: of an annulment, and of the decision on a complaint.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
-	return f.Notices(stage, answer, on.Figures), nil
+// announce returns the notices that an answer publishes: of an annulment, and of the decision on a complaint.
+func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+	return f.Notices(stage, answer, on.Figures)
 }
 
 // WriteNotice returns the reason and the unseated winners for the notice of an annulment, and nothing for other notices.

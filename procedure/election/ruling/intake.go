@@ -28,17 +28,13 @@ func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annul
 
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
-		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice,
-		Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Inherit: i.Inherit, Parties: i.Parties,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 	}
 }
 
 // Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
 	if k.pack, k.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
@@ -82,11 +78,7 @@ func findComplaint(ctx context.Context, cases procedure.Cases, number string) (*
 }
 
 // File returns the filing and the title of a complaint or an annulment, as a child of the election that it is about.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	held, err := election.FindHeld(ctx, i, f.Election)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -82,7 +82,8 @@ type postponer struct{ committee.Reads }
 func PostponementIntake(r electing.Reads) procedure.Intake {
 	i := postponer{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		Check: procedure.CheckParsed(procedure.Decode[Request], i.Check), File: procedure.FileParsed(procedure.Decode[Request], i.File),
+		RefusedAnswers: i.RefusedAnswers, Announce: procedure.AnnounceParsed(Postponing.announce), WriteNotice: i.WriteNotice,
 	}
 }
 
@@ -92,11 +93,7 @@ func PostponementHooks(r electing.Reads) electing.Hooks {
 }
 
 // Check validates the reason and dates of a request, and each community's term and running elections. It also plans the timetable.
-func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	f, err := procedure.Decode[Request](raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var found procedure.Findings
 	today := calendar.DateOf(now)
 	if isBlank(f.Reason) {
@@ -289,11 +286,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 }
 
 // File returns the filing and the title of a postponement.
-func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	f, err := procedure.Decode[Request](raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i postponer) File(ctx context.Context, f Request, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	facts := Postponing{Communities: f.Communities, Until: f.Until}
 	if facts.Names, err = i.UnitNames(ctx, f.Communities...); err != nil {
 		return procedure.Filing{}, "", err
@@ -310,13 +303,12 @@ func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ 
 	return filing, facts.Title, err
 }
 
-// Announce returns the notice of the postponement if the answer approves it, and otherwise nil.
-func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var p Postponing
-	if err := json.Unmarshal(facts, &p); err != nil || stage != Approve.Name || answer != procedure.Agree {
-		return nil, err
+// announce returns the notice of the postponement if the answer approves it, and otherwise nil.
+func (p Postponing) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+	if stage != Approve.Name || answer != procedure.Agree {
+		return nil
 	}
-	return []procedure.Posted{p.Notice()}, nil
+	return []procedure.Posted{p.Notice()}
 }
 
 // WriteNotice returns the reason for the postponement, to be appended to the notice.

@@ -18,8 +18,8 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
-		Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), NameSubject: i.NameSubject,
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 	}
 }
 
@@ -44,11 +44,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 }
 
 // Check validates a form at the filer's stage. For a new filing it also proposes the last contact and adds the timetable.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
@@ -146,11 +142,7 @@ func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Fil
 }
 
 // File returns the filing and the title of a call.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, append([]string{who.Actor.Unit}, form.Communities()...)...)
 	if err != nil {
 		return procedure.Filing{}, "", err

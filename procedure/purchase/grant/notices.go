@@ -1,7 +1,6 @@
 package grant
 
 import (
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
@@ -126,16 +125,12 @@ var noticeOfAnswer = map[string]map[procedure.Answer]string{
 	Result.Name: {procedure.Publish: NoticeResult},
 }
 
-// Announce returns the notice that an answer will publish, except those of a reserve's promotion and of the projects' results,
+// announce returns the notice that an answer will publish, except those of a reserve's promotion and of the projects' results,
 // which need the event log.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return nil, err
-	}
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfAnswer[stage][answer]
 	if what == "" {
-		return nil, nil
+		return nil
 	}
-	return []procedure.Posted{f.Notice(what)}, nil
+	return []procedure.Posted{f.Notice(what)}
 }

@@ -28,16 +28,13 @@ func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Com
 
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
-		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, NameSubject: i.NameSubject, Announce: i.Announce,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
+		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
 	}
 }
 
 // Check validates a letter against its purchase, and lists the deadlines that run from its receipt.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k := checker{form: form, today: calendar.DateOf(now)}
 	k.checkFields()
 	if err := i.checkAgainstPurchase(ctx, &k, who); err != nil {
@@ -224,11 +221,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, 
 
 // File returns the filing and the title of a remedy, as a child of its purchase. For a 质疑, the facts say whether it is in time and
 // suspends the purchase.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	r, _, err := i.readPurchase(ctx, form.Purchase)
 	if err != nil {
 		return procedure.Filing{}, "", err

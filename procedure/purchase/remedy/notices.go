@@ -1,8 +1,6 @@
 package remedy
 
 import (
-	"encoding/json"
-
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
@@ -22,11 +20,10 @@ func (f Facts) Notice(a procedure.Answer) procedure.Posted {
 	return procedure.Posted{What: NoticeDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
 }
 
-// Announce returns the notice of the decision if the answer decides a 投诉, and otherwise nil.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || decisionTexts[answer] == "" {
-		return nil, err
+// announce returns the notice of the decision if the answer decides a 投诉, and otherwise nil.
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+	if stage != Decision.Name || decisionTexts[answer] == "" {
+		return nil
 	}
-	return []procedure.Posted{f.Notice(answer)}, nil
+	return []procedure.Posted{f.Notice(answer)}
 }

@@ -20,8 +20,8 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Recheck: i.Recheck, Announce: i.Announce,
-		WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
+		Recheck: i.Recheck, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 	}
 }
 
@@ -52,11 +52,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 }
 
 // Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
@@ -101,11 +97,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 }
 
 // File returns the filing, with the form's tier, and the title.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	c, err := i.loadContext(ctx, f, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -16,15 +16,14 @@ type intake struct{ purchasing.Reads }
 // Intake returns the functions that validate and file funded projects, and that write their notice.
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
+		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+	}
 }
 
 // Check validates a form at the filer's stage, against its call and the contract ledger.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Check{}, err
-	}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
 	if c.Pack, err = who.Load(grant.PackID); err != nil {
 		return procedure.Check{}, err
@@ -60,11 +59,7 @@ func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Co
 }
 
 // File returns the filing and the title of a project. Once expenses are entered, the facts include the sum paid so far.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return procedure.Filing{}, "", err
-	}
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	call, err := purchasing.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind)
 	if err != nil {
 		return procedure.Filing{}, "", err

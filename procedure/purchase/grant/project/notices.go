@@ -1,7 +1,6 @@
 package project
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"gongzhi/procedure"
@@ -42,11 +41,10 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil
 }
 
-// Announce returns the result notice if the answer publishes it at the stage Closing, and otherwise nil.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil || stage != Closing.Name || answer != procedure.Publish {
-		return nil, err
+// announce returns the result notice if the answer publishes it at the stage Closing, and otherwise nil.
+func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+	if stage != Closing.Name || answer != procedure.Publish {
+		return nil
 	}
-	return []procedure.Posted{f.Notice()}, nil
+	return []procedure.Posted{f.Notice()}
 }

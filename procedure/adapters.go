@@ -1,0 +1,47 @@
+package procedure
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+)
+
+// CheckParsed returns an Intake.Check that decodes the form with parse, and passes it to check.
+func CheckParsed[F any](parse func([]byte) (F, error), check func(context.Context, F, Filer, time.Time) (Check, error)) CheckFunc {
+	return func(ctx context.Context, raw []byte, who Filer, now time.Time) (Check, error) {
+		form, err := parse(raw)
+		if err != nil {
+			return Check{}, err
+		}
+		return check(ctx, form, who, now)
+	}
+}
+
+// FileParsed returns an Intake.File that decodes the form with parse, and passes it to file.
+func FileParsed[F any](parse func([]byte) (F, error), file func(context.Context, F, Filer, time.Time) (Filing, string, error)) FileFunc {
+	return func(ctx context.Context, raw []byte, who Filer, now time.Time) (Filing, string, error) {
+		form, err := parse(raw)
+		if err != nil {
+			return Filing{}, "", err
+		}
+		return file(ctx, form, who, now)
+	}
+}
+
+// AnnounceParsed returns an Intake.Announce that decodes the facts, and passes them to announce.
+func AnnounceParsed[F any](announce func(facts F, stage string, answer Answer, on NoticeInputs) []Posted) AnnounceFunc {
+	return func(raw []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error) {
+		var facts F
+		if err := json.Unmarshal(raw, &facts); err != nil {
+			return nil, err
+		}
+		return announce(facts, stage, answer, on), nil
+	}
+}
+
+// The types of Intake.Check, Intake.File and Intake.Announce.
+type (
+	CheckFunc    = func(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
+	FileFunc     = func(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
+	AnnounceFunc = func(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
+)

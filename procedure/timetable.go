@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -30,47 +31,48 @@ type Timetable struct {
 	Sources     rules.Sources
 	Communities []string
 	Plan        []PlanStep
+	Err         error // the first error; once it is set, no further step is planned
 }
 
 // Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step begins: 09:00
 // on that last day, or from if the stage has no period.
-func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) (time.Time, error) {
+func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Time {
 	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Under(t.Sources).Basis}
 	end := from
 	if s.Within != nil {
-		period, err := s.Within.Period(t.Figures)
-		if err != nil {
-			return end, err
-		}
-		d, err := t.Calendar.Deadline(from, calendar.Within(period), nil)
-		if err != nil {
-			return end, err
-		}
+		d := t.deadline(*s.Within, from)
 		step.DueDay, end = d.Day.String(), d.Day.Start().Add(9*time.Hour)
 		step.Provisional = d.Provisional || !t.Calendar.Loaded(calendar.DateOf(from).Year) // what it begins with may be provisional itself
 	}
+	if t.Err != nil {
+		return from
+	}
 	holders, err := t.Seats.Holders(ctx, HolderQuery{District: t.Who.District, InitiatorUnit: t.Who.Actor.Unit,
 		Communities: t.Communities, Seat: s.Seat, Day: calendar.DateOf(from).String()})
-	if err != nil {
-		return end, err
-	}
+	t.Err = err
 	for _, h := range holders {
 		step.Who = append(step.Who, h.UnitName)
 	}
 	t.Plan = append(t.Plan, step)
-	return end, nil
+	return end
 }
 
 // Period appends to t.Plan a period without a task, such as a display, and returns its end. by names who acts during it.
-func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) (time.Time, error) {
-	period, err := span.Period(t.Figures)
-	if err != nil {
-		return from, err
-	}
-	d, err := t.Calendar.Deadline(from, calendar.Within(period), nil)
-	if err != nil {
-		return from, err
+func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) time.Time {
+	d := t.deadline(span, from)
+	if t.Err != nil {
+		return from
 	}
 	t.Plan = append(t.Plan, PlanStep{Title: title, Who: []string{by}, From: calendar.DateOf(from).String(), DueDay: d.Day.String(), Basis: basis.Under(t.Sources, &span)})
-	return d.Due, nil
+	return d.Due
+}
+
+// deadline returns the end of a span that begins at from. It sets t.Err if that cannot be computed.
+func (t *Timetable) deadline(span Span, from time.Time) (d calendar.Deadline) {
+	period, err := span.Period(t.Figures)
+	if err == nil {
+		d, err = t.Calendar.Deadline(from, calendar.Within(period), nil)
+	}
+	t.Err = cmp.Or(t.Err, err)
+	return d
 }

@@ -95,31 +95,18 @@ func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding 
 func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
-	accepted, err := t.Stage(ctx, FormalReview, now)
-	if err != nil {
-		return nil, err
-	}
+	accepted := t.Stage(ctx, FormalReview, now)
 	for _, s := range []procedure.Stage{StreetHearing, CommunityHearing, JointReview} {
-		if _, err := t.Stage(ctx, s, accepted); err != nil {
-			return nil, err
-		}
+		t.Stage(ctx, s, accepted)
 	}
-	decided, err := t.Stage(ctx, Decision, accepted)
-	if err != nil {
-		return nil, err
-	}
-	published, err := t.Stage(ctx, Publication, decided)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := t.Stage(ctx, Funding, published); err != nil {
-		return nil, err
-	}
-	if !f.Start.IsZero() {
+	decided := t.Stage(ctx, Decision, accepted)
+	published := t.Stage(ctx, Publication, decided)
+	t.Stage(ctx, Funding, published)
+	if t.Err == nil && !f.Start.IsZero() {
 		last := &t.Plan[len(t.Plan)-1]
 		last.DueDay, last.Provisional = f.Start.String(), false // named by the applicant
 	}
-	return t.Plan, nil
+	return t.Plan, t.Err
 }
 
 // loadEarlierCases returns, by number, the cases that an application renews or repeats. It leaves out the cases of other units,

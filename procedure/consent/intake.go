@@ -40,34 +40,23 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 // planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
 func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
 	matter := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
-	at, err := now, error(nil)
-	stage := func(s procedure.Stage) {
-		if err == nil {
-			at, err = t.Stage(ctx, matter.Stage(s), at)
-		}
-	}
-	display := func(title, by string, span procedure.Span, basis procedure.Basis) {
-		if err == nil {
-			at, err = t.Period(title, by, span, basis, at)
-		}
-	}
 	voters := "全体业主"
 	if matter.IsResidentsVote() {
 		voters = "居民（户）"
 	}
-	stage(Advice)
+	at := t.Stage(ctx, matter.Stage(Advice), now)
 	span, basis := matter.RollDisplay()
-	display("清册公示", "在小区公示，接受异议", span, basis)
+	at = t.Period("清册公示", "在小区公示，接受异议", span, basis, at)
 	span, basis = matter.Display()
-	display("表决公告", "在小区公示", span, basis)
+	at = t.Period("表决公告", "在小区公示", span, basis, at)
 	if f.Platform == "" {
-		display("表决", voters, procedure.Span{Figure: VotingPeriod, Unit: calendar.Day}, procedure.Basis{})
+		at = t.Period("表决", voters, procedure.Span{Figure: VotingPeriod, Unit: calendar.Day}, procedure.Basis{}, at)
 	}
-	stage(Count)
+	at = t.Stage(ctx, matter.Stage(Count), at)
 	span, basis = matter.Opinions()
-	display("初步统计结果", "在小区公示，接受异议", span, basis)
-	stage(Settle)
-	return t.Plan, err
+	at = t.Period("初步统计结果", "在小区公示，接受异议", span, basis, at)
+	t.Stage(ctx, matter.Stage(Settle), at)
+	return t.Plan, t.Err
 }
 
 // loadFailedVotes returns the unit's failed votes, each with the day from which the same scheme may be voted on again.

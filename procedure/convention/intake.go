@@ -56,27 +56,15 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 		return nil, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
-	at := now
-	stage := func(s procedure.Stage) {
-		if err == nil {
-			at, err = t.Stage(ctx, s, at)
-		}
+	at := t.Stage(ctx, Study, now)
+	at = t.Period("草案征求意见", "在社区公示", *days(OpinionPeriod), Opinions, at)
+	at = t.Stage(ctx, Draft, at)
+	at = t.Period("会议通知", "在社区公示", *days(MeetingNotice), Notice, at)
+	for _, s := range []procedure.Stage{Assembly, Report, Filing, Publication} {
+		at = t.Stage(ctx, s, at)
 	}
-	hang := func(title string, figure string, basis procedure.Basis) {
-		if err == nil {
-			at, err = t.Period(title, "在社区公示", *days(figure), basis, at)
-		}
-	}
-	stage(Study)
-	hang("草案征求意见", OpinionPeriod, Opinions)
-	stage(Draft)
-	hang("会议通知", MeetingNotice, Notice)
-	stage(Assembly)
-	stage(Report)
-	stage(Filing)
-	stage(Publication)
-	hang("居务公开", DisplayPeriod, Display)
-	return t.Plan, err
+	t.Period("居务公开", "在社区公示", *days(DisplayPeriod), Display, at)
+	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a revision.

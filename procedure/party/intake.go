@@ -144,26 +144,15 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 		return nil, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{home}}
-	at := now
-	stage := func(s procedure.Stage) {
-		if err == nil {
-			at, err = t.Stage(ctx, s, at)
-		}
-	}
-	passes := func(title, by string, span procedure.Span, basis procedure.Basis) {
-		if err == nil {
-			at, err = t.Period(title, by, span, basis, at)
-		}
-	}
-	stage(Reply)
-	stage(Recommend)
-	passes(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis)
-	stage(Approve)
-	passes("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display)
+	at := t.Stage(ctx, Reply, now)
+	at = t.Stage(ctx, Recommend, at)
+	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
+	at = t.Stage(ctx, Approve, at)
+	at = t.Period("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display, at)
 	for _, s := range []procedure.Stage{Assembly, Session, Approval, Handover} {
-		stage(s)
+		at = t.Stage(ctx, s, at)
 	}
-	return t.Plan, err
+	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a Party election.

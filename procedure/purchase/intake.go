@@ -122,16 +122,13 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
 	for _, s := range []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused} {
-		var err error
-		if at, err = t.Stage(ctx, s, at); err != nil {
-			return nil, err
-		}
+		at = t.Stage(ctx, s, at)
 		if s.Name == Counsel.Name && UnderProcurementLaw(f.Channel) && !f.Urgent { // the intention is published next
 			start = laterOf(start, calendar.DateOf(at).AddDays(int(c.Pack.Figures["intent"].Value)))
 		}
 	}
-	if !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say so
-		return t.Plan, nil
+	if t.Err != nil || !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say what is missing
+		return t.Plan, t.Err
 	}
 	start = laterOf(start, calendar.DateOf(at))
 	for !c.Calendar.IsWorkday(start) {

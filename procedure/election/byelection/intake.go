@@ -138,10 +138,10 @@ func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, 
 		return check, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: against.Figures, Sources: against.Sources, Communities: []string{f.Community}}
-	_, err = t.Stage(ctx, Scheme, now)
+	t.Stage(ctx, Scheme, now)
 	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
 		Basis: procedure.Basis{Text: lawCommittee + "第十八条、第十九条", Tag: "T"}})
-	return check, err
+	return check, t.Err
 }
 
 // membersLeft counts the current members of the committee of the form's community.

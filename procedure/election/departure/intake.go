@@ -66,18 +66,16 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 		return nil, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
-	first, at := Verify, now
+	first := Verify
 	if f.Cause == Resignation {
 		first = Adopt
 	}
-	if at, err = t.Stage(ctx, first, at); err != nil {
-		return nil, err
-	}
-	if deemed := f.Facts("", "", c.Figures).Deemed; !deemed.IsZero() {
+	at := t.Stage(ctx, first, now)
+	if deemed := f.Facts("", "", c.Figures).Deemed; t.Err == nil && !deemed.IsZero() {
 		t.Plan[0].DueDay, at = deemed.String(), deemed.End()
 	}
-	_, err = t.Stage(ctx, Change, at)
-	return t.Plan, err
+	t.Stage(ctx, Change, at)
+	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a departure, with the current number of members and what the street must verify.

@@ -155,22 +155,17 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 		return nil, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
-	at, err := t.Stage(ctx, Check, now)
-	if err != nil {
-		return nil, err
-	}
-	if _, err = t.Stage(ctx, Defence, at); err != nil {
-		return nil, err
-	}
+	at := t.Stage(ctx, Check, now)
+	t.Stage(ctx, Defence, at)
 	by := "居民委员会召集"
 	if f.Facts("", "", c.Figures).Chief {
 		by = "街道召集"
 	}
 	if latest := f.lastVotingDay(c.Figures); !latest.IsZero() {
 		t.Plan = append(t.Plan, procedure.PlanStep{Stage: Count.Name, Title: "投票表决", Who: []string{by}, DueDay: latest.String(), Basis: Call.Basis})
-		_, err = t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
+		t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
 	}
-	return t.Plan, err
+	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a recall, with the current number of members and any decision about polling stations.

@@ -91,9 +91,9 @@ func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 func (k *checker) planTimetable(ctx context.Context) error {
 	t := procedure.Timetable{Seats: k.reads, Calendar: k.cal, Who: k.who, Figures: k.pack.Values(), Sources: k.pack.Local, Communities: []string{k.Community}}
 	level := Facts{District: k.AgainstStreet || k.who.Actor.Role == procedure.GovernmentOffice}.Level()
-	_, err := t.Stage(ctx, level.Decide, k.Received.Start())
+	t.Stage(ctx, level.Decide, k.Received.Start())
 	k.plan = t.Plan
-	return err
+	return t.Err
 }
 
 // findElection returns the election that the form names, with its rulings. If the form names none with a result, it adds a blocking

@@ -133,8 +133,8 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 		return procedure.Check{}, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
-	_, err = t.Stage(ctx, Approve, now)
-	return procedure.Check{Findings: found, Plan: t.Plan}, err
+	t.Stage(ctx, Approve, now)
+	return procedure.Check{Findings: found, Plan: t.Plan}, t.Err
 }
 
 // checkCommunity compares a request with the term and the running cases of one community.

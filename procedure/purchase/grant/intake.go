@@ -124,21 +124,15 @@ func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Fil
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
-		var err error
 		switch s.Name { // what passes before it
 		case Screening.Name:
-			at, err = t.Period("社会组织申报", "社会组织", procedure.Span{Figure: "window", Unit: calendar.Day}, Notice.Basis, at)
+			at = t.Period("社会组织申报", "社会组织", procedure.Span{Figure: "window", Unit: calendar.Day}, Notice.Basis, at)
 		case Objections.Name:
-			at, err = t.Period("拟资助名单公示", "街道", Display, Shown, at)
+			at = t.Period("拟资助名单公示", "街道", Display, Shown, at)
 		}
-		if err != nil {
-			return nil, err
-		}
-		if at, err = t.Stage(ctx, s, at); err != nil {
-			return nil, err
-		}
+		at = t.Stage(ctx, s, at)
 	}
-	return t.Plan, nil
+	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a call.

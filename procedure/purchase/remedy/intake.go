@@ -56,15 +56,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		from = received.Start()
 	}
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
-		if slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name}, s.Name) {
-			continue
-		}
-		if _, err := t.Stage(ctx, s, from); err != nil {
-			return check, err
+		if !slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name}, s.Name) {
+			t.Stage(ctx, s, from)
 		}
 	}
 	check.Plan = t.Plan
-	return check, nil
+	return check, t.Err
 }
 
 // proposeOnlyPurchase proposes the office's running purchase, if it has exactly one.

@@ -77,23 +77,19 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now
 	for _, s := range total.tier.Approvals() {
-		if at, err = t.Stage(ctx, s, at); err != nil {
-			return nil, err
-		}
+		at = t.Stage(ctx, s, at)
 	}
 	if total.tier.Display {
 		street, err := i.UnitNames(ctx, who.Actor.Unit)
 		if err != nil {
 			return nil, err
 		}
-		if at, err = t.Period(DisplayTitle, street[0], DisplayPeriod, DisplayBasis, at); err != nil {
-			return nil, err
-		}
+		at = t.Period(DisplayTitle, street[0], DisplayPeriod, DisplayBasis, at)
 	}
 	if total.tier.Contract {
-		_, err = t.Stage(ctx, Signing, at)
+		t.Stage(ctx, Signing, at)
 	}
-	return t.Plan, err
+	return t.Plan, t.Err
 }
 
 // File returns the filing, with the form's tier, and the title.

@@ -1,7 +1,6 @@
 package consent
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -38,10 +37,7 @@ var allowedProposers = map[string][]string{
 const maxPetitionArea = 100_000_000_000
 
 // parsePetition returns the numbers of a joint proposal, and a finding for each that is missing or invalid.
-func (f Form) parsePetition() (p rules.Petition, faults []procedure.Finding) {
-	fault := func(field, format string, args ...any) {
-		faults = append(faults, procedure.Finding{Level: procedure.Block, Code: "consent.petition", Field: field, Message: fmt.Sprintf(format, args...)})
-	}
+func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	for _, n := range []struct {
 		field, name string
 		value       int64
@@ -51,7 +47,7 @@ func (f Form) parsePetition() (p rules.Petition, faults []procedure.Finding) {
 	} {
 		*n.into = n.value
 		if n.value <= 0 {
-			fault(n.field, "业主联名提议，请填写%s，须大于零。", n.name)
+			faults.Block("consent.petition", n.field, "业主联名提议，请填写%s，须大于零。", n.name)
 		}
 	}
 	for _, a := range []struct {
@@ -61,12 +57,12 @@ func (f Form) parsePetition() (p rules.Petition, faults []procedure.Finding) {
 		{"petition_area", "联名业主的专有部分面积", f.PetitionArea, &p.Signed.Area}, {"petition_all_area", "全体业主的专有部分面积", f.PetitionAllArea, &p.All.Area},
 	} {
 		if a.text == "" {
-			fault(a.field, "业主联名提议，请填写%s。", a.name)
+			faults.Block("consent.petition", a.field, "业主联名提议，请填写%s。", a.name)
 			continue
 		}
 		why := ""
 		if *a.into, why = rules.ParseArea(a.text, maxPetitionArea); why != "" {
-			fault(a.field, "%s：%s。", a.name, why)
+			faults.Block("consent.petition", a.field, "%s：%s。", a.name, why)
 		}
 	}
 	return p, faults
@@ -82,10 +78,7 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	case proposers[f.Proposer] == "":
 		return say(procedure.Block, "consent.proposer", "proposer", "请选择提议人。")
 	case allowed != nil && !slices.Contains(allowed, f.Proposer):
-		var names []string
-		for _, by := range allowed {
-			names = append(names, proposers[by])
-		}
+		names := procedure.Map(allowed, func(by string) string { return proposers[by] })
 		return say(procedure.Block, "consent.proposer", "proposer", "这种表决的提议人可以是："+strings.Join(names, "；")+"。")
 	case f.Proposer != ByPetition && (f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
 		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积只在业主联名提议时填写。")

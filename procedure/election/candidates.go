@@ -32,11 +32,7 @@ var (
 )
 
 func joinNames(people []Person) string {
-	names := make([]string, len(people))
-	for i, p := range people {
-		names[i] = p.Name
-	}
-	return strings.Join(names, "、")
+	return strings.Join(procedure.Map(people, func(p Person) string { return p.Name }), "、")
 }
 
 // checkVetted checks that every candidate and every newly withdrawn person has passed the vetting.

@@ -1,29 +1,12 @@
 package election
 
-import (
-	"fmt"
-
-	"gongzhi/calendar"
-	"gongzhi/procedure"
-)
+import "gongzhi/calendar"
 
 // Codes of findings about a legal limit.
 const (
 	codeLate   = "election.late"   // a step is planned after the limit
 	codePassed = "election.passed" // the limit or the planned day has passed
 )
-
-func (k *planner) warn(code, key, format string, args ...any) {
-	k.addFinding(procedure.Warn, code, key, format, args...)
-}
-
-func (k *planner) block(code, key, format string, args ...any) {
-	k.addFinding(procedure.Block, code, key, format, args...)
-}
-
-func (k *planner) addFinding(level procedure.Weight, code, key, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: key, Message: fmt.Sprintf(format, args...)})
-}
 
 // formatDay formats a day, with its year if that is not the current one.
 func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
@@ -40,7 +23,7 @@ func (k *planner) checkDays() {
 			k.reportWrongOrder(r, s)
 		}
 		if r.act && s.Chosen && s.Off != "" {
-			k.warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
+			k.Warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
 		}
 		if r.after == "" && !s.Chosen && s.Day.Before(k.draft.Today) {
 			k.reportPassed(r, s)
@@ -48,30 +31,30 @@ func (k *planner) checkDays() {
 	}
 	if i, again := k.at[RollAgain]; again && !k.steps[i].Chosen {
 		n, basis := k.figure("postponement")
-		k.warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。", n, basis.Text)
+		k.Warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。", n, basis.Text)
 	}
 	if k.draft.Partial && !k.draft.Enrolled { // there is no roll to object to
 		return
 	}
 	decision, nominees := k.step("decision"), k.step("nominees")
 	if decision.Day.After(nominees.Day) {
-		k.warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.formatDay(decision.Day), k.formatDay(nominees.Day))
+		k.Warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }
 
 // reportLate adds a finding for a step after its legal limit. It only warns where the law allows exceptions.
 func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
-		k.warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 		return
 	}
 	switch {
 	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
 		k.reportPassed(r, s)
 	case k.draft.Running && r.limit != "" && !s.Chosen:
-		k.block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+		k.Block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 	}
 }
 
@@ -94,11 +77,11 @@ func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	}
 	switch {
 	case r.order != "":
-		k.block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.formatDay(next.Day), r.order)
+		k.Block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
-		k.block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, lawCommittee)
+		k.Block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, lawCommittee)
 	default:
-		k.warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.formatDay(next.Day))
+		k.Warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.formatDay(next.Day))
 	}
 }
 
@@ -106,13 +89,13 @@ func (k *planner) reportWrongOrder(r stepRule, s Step) {
 func (k *planner) reportPassed(r stepRule, s Step) {
 	switch {
 	case r.key == Vote:
-		k.block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
+		k.Block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
-		k.block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
-		k.block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.formatDay(s.Day))
+		k.Warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.formatDay(s.Day))
 	}
 }
 

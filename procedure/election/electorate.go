@@ -141,10 +141,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 
 // reportNotOnRoll warns of nominees and proxies who are not on the roll. Where all voters vote, it blocks such a proxy.
 func (k *checker) reportNotOnRoll(field string, strangers []mention) {
-	var names []string
-	for _, m := range strangers {
-		names = append(names, m.name)
-	}
+	names := procedure.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {

@@ -50,11 +50,7 @@ func (i Incidents) AllStations(announced []Station) []Station {
 }
 
 func stationNames(stations []Station) []string {
-	names := make([]string, len(stations))
-	for i, s := range stations {
-		names[i] = s.Name
-	}
-	return names
+	return procedure.Map(stations, func(s Station) string { return s.Name })
 }
 
 var districtOffice = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}

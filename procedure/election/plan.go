@@ -43,7 +43,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
-	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, findings: []procedure.Finding{}}
+	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
 	k.rows = d.stepRules(d.Renewed || k.rollValidUntil().Before(d.Day))
 	k.steps = make([]Step, len(k.rows))
 	for i, r := range k.rows {
@@ -72,7 +72,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if k.err != nil {
 		return Plan{}, k.err
 	}
-	return Plan{Steps: k.steps, Findings: k.findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
+	return Plan{Steps: k.steps, Findings: k.Findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
 }
 
 // stepRules returns the rules for the draft's steps. again adds the second publication of the roll.

@@ -11,14 +11,14 @@ import (
 
 // planner computes the days of one plan. It stores the first error in err.
 type planner struct {
-	cal      *calendar.Calendar
-	draft    Draft
-	pack     rules.Pack
-	rows     []stepRule
-	steps    []Step
-	at       map[string]int // the index in rows and steps, by step key
-	findings []procedure.Finding
-	err      error
+	cal   *calendar.Calendar
+	draft Draft
+	pack  rules.Pack
+	rows  []stepRule
+	steps []Step
+	at    map[string]int // the index in rows and steps, by step key
+	procedure.Findings
+	err error
 }
 
 // figure returns a number of days from the rule pack, with its source. It sets k.err if the figure is missing or not in days.
@@ -67,7 +67,7 @@ func (k *planner) planBackward(i int) {
 		counted = k.workdayOnOrBefore(counted)
 	}
 	if !bound.IsZero() && bound.Before(counted) {
-		k.warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。", r.title, k.formatDay(day))
+		k.Warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。", r.title, k.formatDay(day))
 	}
 	k.assignDay(i, day)
 }

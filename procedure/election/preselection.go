@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
@@ -292,10 +293,7 @@ func (f Form) preselectionResult() blocks.Body {
 	for _, c := range f.offices() {
 		ranked := slices.DeleteFunc(slices.Clone(f.PreVotes), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
-		said := make([]string, len(ranked))
-		for i, v := range ranked {
-			said[i] = v.String()
-		}
+		said := procedure.Map(ranked, PreVotes.String)
 		body = blocks.Join(body, blocks.NamesRow(c.Office.Label()+"得票", said))
 	}
 	return body

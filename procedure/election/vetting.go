@@ -217,10 +217,7 @@ func (k *checker) vetWriteIns(h *history) {
 		}
 		pending = append(pending, p)
 	}
-	var void []string
-	for _, p := range k.recordVetting(h, pending) {
-		void = append(void, p.Name)
-	}
+	void := procedure.Map(k.recordVetting(h, pending), func(p Person) string { return p.Name })
 	if cleared := union(k.form.Cleared, except(names, void)...); len(cleared) > 0 {
 		k.derive("cleared", cleared)
 	}

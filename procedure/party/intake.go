@@ -71,11 +71,8 @@ func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	return map[string]any{"again": blankVotes(f.countVotes(figures, f.Due).tied)}
 }
 
-func blankVotes(names []string) (votes []Vote) {
-	for _, name := range names {
-		votes = append(votes, Vote{Name: name})
-	}
-	return votes
+func blankVotes(names []string) []Vote {
+	return procedure.Map(names, func(name string) Vote { return Vote{Name: name} })
 }
 
 // Parties returns the parties to the case: the candidates, the write-ins and the community that elects.
@@ -206,10 +203,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		}
 		members := f.electedMembers(pack.Values(), s.Ruling)
 		text := "委员：" + strings.Join(members, "、") + "；书记：" + listedSpelling(members, f.Secretary)
-		var deputies []string
-		for _, name := range f.Deputies {
-			deputies = append(deputies, listedSpelling(members, name))
-		}
+		deputies := procedure.Map(f.Deputies, func(name string) string { return listedSpelling(members, name) })
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -83,10 +84,7 @@ func (k *checker) checkMeetingDate() {
 
 // checkSheetNames compares the sheet with the approved candidates: one who is left out has no votes, and anybody else was written in.
 func (k *checker) checkSheetNames(t tally) {
-	var named []string
-	for _, v := range k.form.Votes {
-		named = append(named, v.Name)
-	}
+	named := procedure.Map(k.form.Votes, func(v Vote) string { return v.Name })
 	for _, name := range k.form.People {
 		if indexOfName(named, name) < 0 {
 			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)

@@ -117,10 +117,7 @@ func (k *checker) checkAgencyTerms() {
 
 // checkAgentAccount checks that the form's agent is exactly one holder of the street's agent post. It only warns if none is named.
 func (k *checker) checkAgentAccount() {
-	var names []string
-	for _, p := range k.Agents {
-		names = append(names, p.Name)
-	}
+	names := procedure.Map(k.Agents, func(p procedure.Person) string { return p.Name })
 	a := k.form.Agency
 	switch found := len(a.matchingAgents(k.Agents)); {
 	case a.Agent == "":

@@ -25,18 +25,12 @@ type Bidder struct {
 
 func (b Bidder) firm() identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} }
 
-func (f Form) bidderFirms() (all []identity.Firm) {
-	for _, b := range f.Bidders {
-		all = append(all, b.firm())
-	}
-	return all
+func (f Form) bidderFirms() []identity.Firm {
+	return procedure.Map(f.Bidders, Bidder.firm)
 }
 
-func onlineFirms(offers []purchasing.OpenedOffer) (all []identity.Firm) {
-	for _, o := range offers {
-		all = append(all, identity.Firm{Name: o.Name, Code: o.Code})
-	}
-	return all
+func onlineFirms(offers []purchasing.OpenedOffer) []identity.Firm {
+	return procedure.Map(offers, func(o purchasing.OpenedOffer) identity.Firm { return identity.Firm{Name: o.Name, Code: o.Code} })
 }
 
 // firmOf returns the firm that made an offer, under the name recorded at the opening.

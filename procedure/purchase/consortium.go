@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"gongzhi/internal/identity"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -118,11 +119,8 @@ func memberSizeDeclaration(members []purchasing.ConsortiumMember) string {
 	return fmt.Sprintf("%s声明为小微企业，合同份额合计 %d%%", who, smallShare(members))
 }
 
-func memberNames(members []purchasing.ConsortiumMember) (all []string) {
-	for _, m := range members {
-		all = append(all, m.Name)
-	}
-	return all
+func memberNames(members []purchasing.ConsortiumMember) []string {
+	return procedure.Map(members, func(m purchasing.ConsortiumMember) string { return m.Name })
 }
 
 // sameMembers reports whether two lists name the same firms with the same shares, in any order.

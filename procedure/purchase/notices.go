@@ -143,11 +143,8 @@ func (s State) voidResultText() string {
 func verdictText(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
 
 // Verdicts formats each item of an acceptance as a line.
-func Verdicts(checked []Checked) (items []string) {
-	for _, row := range VerdictRows(checked) {
-		items = append(items, row.String())
-	}
-	return items
+func Verdicts(checked []Checked) []string {
+	return procedure.Map(VerdictRows(checked), blocks.Block.String)
 }
 
 // VerdictRows returns a row for each item of an acceptance. An item accepted at a reduced price is not labelled as passed.

@@ -50,7 +50,7 @@ type planner struct {
 	days          map[string]calendar.Date   // the days computed so far, by step key
 	earliestBasis map[string]procedure.Basis // the basis of each step's earliest day
 	steps         []procedure.DayStep
-	findings      []procedure.Finding
+	findings      procedure.Findings
 	err           error
 }
 
@@ -186,31 +186,28 @@ func (k *planner) recordError(err error) {
 
 // checkStep adds findings if a step's day is outside its legal limits, on a day off, or past.
 func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
-	says := func(level procedure.Weight, code, format string, args ...any) {
-		k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: r.key, Message: fmt.Sprintf(format, args...)})
-	}
 	said := func(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 	if r.key == Open {
 		if offered, there := k.days[Documents]; there && s.Day.Before(offered) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
 			k.recordError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				says(procedure.Block, "purchase.documents", "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].documents, said(offered), f.Source.Article)
+				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].documents, said(offered), f.Source.Article)
 			} else {
-				says(procedure.Warn, "purchase.documents", "%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
+				k.findings.Warn("purchase.documents", r.key, "%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
 					titlesByChannel[k.draft.Channel].documents, f.Value, said(offered))
 			}
 		}
 	}
 	switch {
 	case !s.Latest.IsZero() && s.Day.After(s.Latest):
-		says(procedure.Block, "purchase.late", "%s最迟%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
+		k.findings.Block("purchase.late", r.key, "%s最迟%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	case len(r.after) > 0 && s.Day.Before(s.Earliest):
-		says(procedure.Block, "purchase.early", "%s最早%s：在此以前的期限还没有满（%s）。", s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
+		k.findings.Block("purchase.early", r.key, "%s最早%s：在此以前的期限还没有满（%s）。", s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
 	case r.choosable && s.Chosen && s.Off != "":
-		says(procedure.Warn, "purchase.day_off", "%s选在%s，是休息日（%s）。", s.Title, said(s.Day), s.Off)
+		k.findings.Warn("purchase.day_off", r.key, "%s选在%s，是休息日（%s）。", s.Title, said(s.Day), s.Off)
 	case r.choosable && !s.Chosen && !s.Latest.IsZero() && s.Latest.Before(k.draft.Today):
-		says(procedure.Block, "purchase.passed", "%s最迟%s，已经过去（%s）。", s.Title, said(s.Latest), s.Basis.Text)
+		k.findings.Block("purchase.passed", r.key, "%s最迟%s，已经过去（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -49,11 +50,8 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	return all, nil
 }
 
-func (f Form) judgeNames() (names []string) {
-	for _, j := range f.Judges {
-		names = append(names, j.Name)
-	}
-	return names
+func (f Form) judgeNames() []string {
+	return procedure.Map(f.Judges, func(j rules.Assessor) string { return j.Name })
 }
 
 // nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It uses the sheets of the offers
@@ -111,9 +109,6 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 	return all
 }
 
-func bidderNames(offers []rules.Offer) (all []string) {
-	for _, o := range offers {
-		all = append(all, o.Bidder)
-	}
-	return all
+func bidderNames(offers []rules.Offer) []string {
+	return procedure.Map(offers, func(o rules.Offer) string { return o.Bidder })
 }

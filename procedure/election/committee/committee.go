@@ -72,11 +72,7 @@ func (c Committee) CountWithout(names ...string) (n int64) {
 
 // Names returns the members' names: 甲、乙.
 func (c Committee) Names() string {
-	names := make([]string, len(c.Members))
-	for i, m := range c.Members {
-		names[i] = m.Name
-	}
-	return strings.Join(names, "、")
+	return strings.Join(procedure.Map(c.Members, func(m election.Member) string { return m.Name }), "、")
 }
 
 // Open returns the number of vacant seats of an office.

@@ -80,11 +80,7 @@ func (f Form) knownVoters(mode rules.ElectionMode, rolls committee.Rolls) (voter
 
 // describePeople lists the members with their offices: 委员张三、副主任李四.
 func (f Form) describePeople() string {
-	names := make([]string, len(f.People))
-	for i, p := range f.People {
-		names[i] = p.Office.Label() + p.Name
-	}
-	return strings.Join(names, "、")
+	return strings.Join(procedure.Map(f.People, func(p Person) string { return p.Office.Label() + p.Name }), "、")
 }
 
 // readElection returns the vote on the recall and its polling stations.

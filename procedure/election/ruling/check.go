@@ -139,7 +139,7 @@ func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) err
 		if r.Kind != electing.Complaint {
 			continue
 		}
-		_, f, err := findComplaint(ctx, k.reads, r.Case)
+		f, err := findComplaint(ctx, k.reads, r.Case)
 		switch {
 		case err != nil:
 			return err

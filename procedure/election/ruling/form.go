@@ -119,10 +119,7 @@ func (f Facts) Finding() string {
 	case electing.Whole:
 		return "整个选举无效"
 	case electing.Offices:
-		var labels []string
-		for _, o := range f.Offices {
-			labels = append(labels, o.Label())
-		}
+		labels := procedure.Map(f.Offices, rules.Office.Label)
 		return strings.Join(labels, "、") + "的选举无效"
 	}
 	return "部分人员当选无效"

@@ -56,7 +56,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Round != Appeal {
 		return raw, err
 	}
-	_, first, err := findComplaint(ctx, i, f.Appeals)
+	first, err := findComplaint(ctx, i, f.Appeals)
 	if err != nil {
 		return nil, err
 	}
@@ -67,14 +67,13 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	return json.Marshal(f)
 }
 
-// findComplaint finds a complaint by its number; nil: there is none.
-func findComplaint(ctx context.Context, cases procedure.Cases, number string) (*procedure.Filed, Form, error) {
+// findComplaint returns the form of a complaint; zero if there is no such case.
+func findComplaint(ctx context.Context, cases procedure.Cases, number string) (Form, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil || filed.Kind != electing.Complaint {
-		return nil, Form{}, err
+		return Form{}, err
 	}
-	f, err := Parse(filed.Form)
-	return filed, f, err
+	return Parse(filed.Form)
 }
 
 // File returns the filing and the title of a complaint or an annulment, as a child of the election that it is about.

@@ -139,11 +139,8 @@ func (f Facts) NextReserve(left int64, taken map[int]bool) int {
 
 func (p Proposal) firm() identity.Firm { return identity.Firm{Name: p.Name, Code: p.Code} }
 
-func (f Form) firms() (all []identity.Firm) {
-	for _, p := range f.Proposals {
-		all = append(all, p.firm())
-	}
-	return all
+func (f Form) firms() []identity.Firm {
+	return procedure.Map(f.Proposals, Proposal.firm)
 }
 
 // label names the organisation of a proposal on sheets and lists: with its credit code where another has the same name.
@@ -174,11 +171,8 @@ func (f Form) ProposalAt(place int) (Proposal, bool) {
 	return f.findProposal(f.Grants[place-1].Name)
 }
 
-func (f Form) judgeNames() (names []string) {
-	for _, j := range f.Judges {
-		names = append(names, j.Name)
-	}
-	return names
+func (f Form) judgeNames() []string {
+	return procedure.Map(f.Judges, func(j Judge) string { return j.Name })
 }
 
 func (f Form) scoring() rules.Scoring {

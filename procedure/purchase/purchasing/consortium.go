@@ -25,10 +25,7 @@ func BidderName(name string, members []ConsortiumMember) string {
 	if len(members) == 0 {
 		return name
 	}
-	names := make([]string, len(members))
-	for i, m := range members {
-		names[i] = m.Name
-	}
+	names := procedure.Map(members, func(m ConsortiumMember) string { return m.Name })
 	return "联合体（" + strings.Join(names, "、") + "）"
 }
 
@@ -82,11 +79,7 @@ func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 	if len(members) == 0 {
 		return []identity.Firm{bidder}
 	}
-	all := make([]identity.Firm, len(members))
-	for i, m := range members {
-		all[i] = MemberFirm(m)
-	}
-	return all
+	return procedure.Map(members, MemberFirm)
 }
 
 // ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if their

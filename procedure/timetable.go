@@ -1,7 +1,6 @@
 package procedure
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -49,7 +48,10 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 	}
 	holders, err := t.Seats.Holders(ctx, HolderQuery{District: t.Who.District, InitiatorUnit: t.Who.Actor.Unit,
 		Communities: t.Communities, Seat: s.Seat, Day: calendar.DateOf(from).String()})
-	t.Err = err
+	if err != nil {
+		t.Err = err
+		return from
+	}
 	for _, h := range holders {
 		step.Who = append(step.Who, h.UnitName)
 	}
@@ -69,10 +71,14 @@ func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.T
 
 // deadline returns the end of a span that begins at from. It sets t.Err if that cannot be computed.
 func (t *Timetable) deadline(span Span, from time.Time) (d calendar.Deadline) {
-	period, err := span.Period(t.Figures)
-	if err == nil {
-		d, err = t.Calendar.Deadline(from, calendar.Within(period), nil)
+	if t.Err != nil {
+		return d
 	}
-	t.Err = cmp.Or(t.Err, err)
+	period, err := span.Period(t.Figures)
+	if err != nil {
+		t.Err = err
+		return d
+	}
+	d, t.Err = t.Calendar.Deadline(from, calendar.Within(period), nil)
 	return d
 }

@@ -106,10 +106,10 @@ func TestCheck(t *testing.T) {
 // TestTheSheetNamesWhoStands: nobody types the candidates' names again.
 func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
-	check, err := intake{recorded{}}.Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
-	check, err = intake{recorded{}}.Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	check, err = Intake(recorded{}).Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
 	require.Empty(t, check.Proposed)
 }
@@ -117,7 +117,7 @@ func TestTheSheetNamesWhoStands(t *testing.T) {
 // TestAnnounce: whoever approves sees whose names will hang.
 func TestAnnounce(t *testing.T) {
 	t.Parallel()
-	i := intake{}
+	i := Intake(nil)
 	form := []byte(`{"people": ["甲", "乙"], "secretary": "甲"}`)
 	for _, c := range []struct {
 		stage  string

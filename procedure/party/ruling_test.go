@@ -49,7 +49,7 @@ func encoded(t *testing.T, f Form) []byte {
 // blocked are the codes with which a form is refused at a stage, after some events.
 func blocked(t *testing.T, f Form, stage string, events ...procedure.Event) (codes []string) {
 	t.Helper()
-	check, err := intake{recorded{events: events}}.Check(t.Context(), encoded(t, f), procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}, today.Start().Add(10*time.Hour))
+	check, err := Intake(recorded{events: events}).Check(t.Context(), encoded(t, f), procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}, today.Start().Add(10*time.Hour))
 	require.NoError(t, err)
 	for _, found := range check.Findings {
 		if found.Level == procedure.Block {

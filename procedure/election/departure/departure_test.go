@@ -67,11 +67,11 @@ func TestAnnounce(t *testing.T) {
 	facts, err := json.Marshal(Facts{Title: "潮声社区居民委员会成员职务终止", Street: "望潮街道办事处", Cause: Resignation, Serving: 5})
 	require.NoError(t, err)
 	on := procedure.NoticeInputs{Figures: map[string]int64{"committee_least": 5, "vacancy": 3}}
-	hung, err := intake{}.Announce(facts, Change.Name, procedure.Publish, on)
+	hung, err := Intake(nil).Announce(facts, Change.Name, procedure.Publish, on)
 	require.NoError(t, err)
 	require.Len(t, hung, 1)
 	require.Contains(t, hung[0].Text, "现有成员 4 人，不足 5 人，须在 3 个月内补选")
-	hung, err = intake{}.Announce(facts, Adopt.Name, procedure.Submit, on)
+	hung, err = Intake(nil).Announce(facts, Adopt.Name, procedure.Submit, on)
 	require.NoError(t, err)
 	require.Empty(t, hung)
 }

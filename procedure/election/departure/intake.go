@@ -30,6 +30,7 @@ func Hooks(r electing.Reads) electing.Hooks {
 // filer is the community or its street, and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var against Context
+	var err error
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}

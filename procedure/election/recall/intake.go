@@ -45,6 +45,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return form.polling().CheckIncident(ctx, i, who, now)
 	}
 	var against Context
+	var err error
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}

@@ -128,7 +128,7 @@ func TestAnnounce(t *testing.T) {
 	require.NoError(t, err)
 	signed := ""
 	hangs := func(stage procedure.Stage, answer procedure.Answer, today string) procedure.Posted {
-		hung, err := intake{}.Announce(facts, stage.Name, answer, procedure.NoticeInputs{Now: day(t, today).Start(), Figures: against.Figures,
+		hung, err := Intake(nil).Announce(facts, stage.Name, answer, procedure.NoticeInputs{Now: day(t, today).Start(), Figures: against.Figures,
 			Counted: procedure.Counted{Filled: 1}, Tally: "通过 1 人。", Signed: signed})
 		require.NoError(t, err)
 		require.Len(t, hung, 1)

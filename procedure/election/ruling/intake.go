@@ -36,6 +36,7 @@ func (i intake) asIntake() procedure.Intake {
 // Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
+	var err error
 	if k.pack, k.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
 	}

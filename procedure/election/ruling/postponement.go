@@ -288,6 +288,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 // File returns the filing and the title of a postponement.
 func (i postponer) File(ctx context.Context, f Request, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	facts := Postponing{Communities: f.Communities, Until: f.Until}
+	var err error
 	if facts.Names, err = i.UnitNames(ctx, f.Communities...); err != nil {
 		return procedure.Filing{}, "", err
 	}

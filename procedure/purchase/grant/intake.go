@@ -46,6 +46,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 // Check validates a form at the filer's stage. For a new filing it also proposes the last contact and adds the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
+	var err error
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
 	}

@@ -42,6 +42,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	check := procedure.Check{Findings: k.Findings}
 	if form.Purchase == "" {
+		var err error
 		if check.Proposed, err = i.proposeOnlyPurchase(ctx, who); err != nil {
 			return check, err
 		}

@@ -25,6 +25,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 // Check validates a form at the filer's stage, against its call and the contract ledger.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
+	var err error
 	if c.Pack, err = who.Load(grant.PackID); err != nil {
 		return procedure.Check{}, err
 	}

@@ -25,10 +25,6 @@ type clock struct {
 type clockStore interface {
 	Setting(ctx context.Context, name string) (string, bool, error)
 	SaveSetting(ctx context.Context, name, value string) error
-	openCases
-}
-
-type openCases interface {
 	Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error)
 }
 
@@ -112,29 +108,17 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	k.mu.Lock()
 	k.mapping = next
 	k.mu.Unlock()
-	return signalOpenCases(ctx, k.store, k.signal, procedure.ClockSignal, next)
-}
-
-func signalOpenCases(ctx context.Context, cases openCases, tell signalFunc, signal string, payload any) error {
-	open := true
-	filter := record.CaseFilter{Open: &open, Sort: "started", Limit: 200}
-	for {
-		page, err := cases.Cases(ctx, record.Scope{{Everything: true}}, filter)
-		if err != nil {
-			return err
-		}
-		numbers := make([]string, len(page.Items))
-		for i, c := range page.Items {
-			numbers[i] = c.Number
-		}
-		if err := tell(ctx, numbers, signal, payload); err != nil {
-			return err
-		}
-		if page.Next == "" {
-			return nil
-		}
-		filter.After = page.Next
+	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
+		return k.store.Cases(ctx, record.Scope{{Everything: true}}, record.CaseFilter{Open: new(true), Sort: "started", After: after, Limit: 200})
+	})
+	if err != nil {
+		return err
 	}
+	numbers := make([]string, len(open))
+	for i, c := range open {
+		numbers[i] = c.Number
+	}
+	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }
 
 // fromDatabase converts the database's time to case time.

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"time"
 
+	"golang.org/x/sync/semaphore"
+
 	"gongzhi/activities"
 	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/forecast"
@@ -21,19 +23,19 @@ type forecaster struct {
 	store *stores.Reader
 	clock *clock
 	kinds procedureSet
-	turn  chan struct{} // one at a time: a simulation keeps a processor busy
+	turn  *semaphore.Weighted // one at a time: a simulation keeps a processor busy
 }
 
 func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
-	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
+	return forecaster{s.Reader(), k, a.kinds, semaphore.NewWeighted(1)}
 }
 
 // Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers. It stores nothing.
 func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
-	if err := f.waitForTurn(ctx); err != nil {
+	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return out, err
 	}
-	defer func() { <-f.turn }()
+	defer f.turn.Release(1)
 	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: f.kinds.workflow(filing), Filing: filing, Form: form,
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
@@ -74,10 +76,10 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 
 // Rehearse simulates one path through a definition, starting at from, and returns the resulting events as a diary.
 func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
-	if err := f.waitForTurn(ctx); err != nil {
+	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return nil, err
 	}
-	defer func() { <-f.turn }()
+	defer f.turn.Release(1)
 	c := forecast.Case{Workflow: workflows.Flow, Filing: procedure.Filing{District: district},
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
@@ -85,14 +87,4 @@ func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Defin
 	}
 	events, err := forecast.Rehearse(ctx, c, d, way, from)
 	return forecast.Diary(events), err
-}
-
-// waitForTurn waits until no other simulation runs. The caller releases the turn by receiving from f.turn.
-func (f forecaster) waitForTurn(ctx context.Context) error {
-	select {
-	case f.turn <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }

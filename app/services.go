@@ -32,6 +32,8 @@ import (
 	"gongzhi/server/rest"
 	"gongzhi/store/stores"
 	"gongzhi/web"
+	"gongzhi/worker"
+	"gongzhi/workflows"
 )
 
 // services holds the dependencies of the modules and, once assemble has run, the modules.
@@ -97,7 +99,8 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), jobs: &a.jobs,
 		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
 		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
-		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m, starter: newBatchStarter(sweeps),
+		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m,
+		starter: engine.NewBatches(sweeps, worker.Sweeps, workflows.BatchWorkflow, workflows.BatchGo),
 	}
 	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err

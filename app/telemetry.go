@@ -17,7 +17,6 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
 	"gongzhi/internal/telemetry/temporal"
 	"gongzhi/server"
@@ -195,13 +194,9 @@ func secondsSince(now, at time.Time) float64 {
 
 // queueMetrics returns the metrics of the engine's task queues. It never queries single cases.
 func queueMetrics(cfg config.Config, c clients) telemetry.Source {
-	queues := map[string]func(context.Context) (record.Queue, error){
-		engine.TaskQueue: func(ctx context.Context) (record.Queue, error) {
-			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Queue(ctx, engine.TaskQueue, "")
-		},
-		worker.Sweeps: func(ctx context.Context) (record.Queue, error) {
-			return engine.NewInspector(c.sweeps, config.SweepsNamespace(cfg.TemporalNamespace)).Queue(ctx, worker.Sweeps, "")
-		},
+	queues := map[string]*engine.Inspector{
+		engine.TaskQueue: engine.NewInspector(c.cases, cfg.TemporalNamespace),
+		worker.Sweeps:    engine.NewInspector(c.sweeps, config.SweepsNamespace(cfg.TemporalNamespace)),
 	}
 	return telemetry.Source{Name: "engine", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_queue_workers", Help: "Workers that lately asked for the work of a queue.", Label: "queue"},
@@ -209,8 +204,8 @@ func queueMetrics(cfg config.Config, c clients) telemetry.Source {
 		{Name: "gongzhi_queue_backlog", Help: "Work that nobody has taken.", Label: "queue"},
 		{Name: "gongzhi_queue_oldest_seconds", Help: "Age of the oldest work that nobody has taken.", Label: "queue"},
 	}, Read: func(ctx context.Context, say setGauge) error {
-		for name, ask := range queues {
-			q, err := ask(ctx)
+		for name, inspector := range queues {
+			q, err := inspector.Queue(ctx, name, "")
 			if err != nil {
 				return err
 			}

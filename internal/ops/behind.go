@@ -86,12 +86,6 @@ func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (number
 	return numbers, nil
 }
 
-// loadLastSuccess returns when this detector last ran to its end, or the zero time.
-func (d Differing) loadLastSuccess(ctx context.Context) (time.Time, error) {
-	runs, err := d.Record.Runs(ctx)
-	return lastSuccess(runs, Disagree), err
-}
-
 // lastSuccess returns when the detector of a kind last ran to its end, or the zero time.
 func lastSuccess(runs []Run, kind Kind) time.Time {
 	if i := slices.IndexFunc(runs, func(r Run) bool { return r.Kind == kind && r.LastOK != nil }); i >= 0 {

@@ -67,11 +67,12 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		return nil, err
 	}
 	found = append(found, unrecorded...)
-	doubts, err := d.findOneSided(ctx, now, explained)
+	runs, err := d.Record.Runs(ctx)
 	if err != nil {
 		return nil, err
 	}
-	lastOK, err := d.loadLastSuccess(ctx)
+	lastOK := lastSuccess(runs, Disagree)
+	doubts, err := d.findOneSided(ctx, explained, isThoroughDue(now, lastOK))
 	if err != nil {
 		return nil, err
 	}
@@ -128,8 +129,9 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	return append(found, f), err
 }
 
-// findOneSided returns the cases that only one side lists as open, with the time of their last change.
-func (d Differing) findOneSided(ctx context.Context, now time.Time, explained int64) (map[string]time.Time, error) {
+// findOneSided returns the cases that only one side lists as open, with the time of their last change. If there are many and
+// the counts agree, it compares them only in a thorough sweep.
+func (d Differing) findOneSided(ctx context.Context, explained int64, thorough bool) (map[string]time.Time, error) {
 	doubts := map[string]time.Time{}
 	engine, err := d.Inspector.Open(ctx)
 	if err != nil {
@@ -139,10 +141,8 @@ func (d Differing) findOneSided(ctx context.Context, now time.Time, explained in
 	if err != nil {
 		return nil, err
 	}
-	if engine-onRecord == explained {
-		if compare, err := d.shouldCompareAll(ctx, onRecord, now); err != nil || !compare {
-			return doubts, err
-		}
+	if engine-onRecord == explained && onRecord > fewOpen && !thorough {
+		return doubts, nil
 	}
 	if err := d.Record.EachOpenCase(ctx, func(o record.Opened) { doubts[o.Case] = o.Since }); err != nil {
 		return nil, err
@@ -178,15 +178,6 @@ const fewOpen = 2000
 func isThoroughDue(now, lastOK time.Time) bool {
 	const every, offset = 30 * time.Minute, 15 * time.Minute
 	return lastOK.Before(now.Add(-offset).Truncate(every).Add(offset))
-}
-
-// shouldCompareAll reports whether all open cases are to be compared although the counts agree.
-func (d Differing) shouldCompareAll(ctx context.Context, open int64, now time.Time) (bool, error) {
-	if open <= fewOpen {
-		return true, nil
-	}
-	lastOK, err := d.loadLastSuccess(ctx)
-	return isThoroughDue(now, lastOK), err
 }
 
 // FactCase is the key of Finding.Facts that holds the case number. If the case's row is lost, nothing else in the

@@ -25,22 +25,6 @@ func (d *database) loadSettings() (config.Config, error) {
 	return cfg, err
 }
 
-// open opens the database, and returns an error if the configured keys are not the database's.
-func (d *database) open(c *cobra.Command) (*stores.Store, error) {
-	cfg, err := d.loadSettings()
-	if err != nil {
-		return nil, err
-	}
-	s, err := d.connect(c)
-	if err != nil {
-		return nil, err
-	}
-	if err := keyring.Check(c.Context(), cfg.Keys(), s, d.verifies); err != nil {
-		return nil, errors.Join(err, s.Close())
-	}
-	return s, nil
-}
-
 func keyCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var yes bool

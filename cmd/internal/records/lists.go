@@ -15,6 +15,7 @@ import (
 	"gongzhi/app"
 	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/domain/table"
+	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
@@ -155,11 +156,17 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	return list, err
 }
 
-// withStore opens the database, checks its keys, calls work and closes the database.
-func (d *database) withStore(c *cobra.Command, work func(*stores.Store) error) error {
-	s, err := d.open(c)
+// withStore reads the settings into d.cfg, opens the database, checks its keys, calls work and closes the database.
+func (d *database) withStore(c *cobra.Command, work func(*stores.Store) error) (err error) {
+	if d.cfg, err = d.loadSettings(); err != nil {
+		return err
+	}
+	s, err := d.connect(c)
 	if err != nil {
 		return err
+	}
+	if err := keyring.Check(c.Context(), d.cfg.Keys(), s, d.verifies); err != nil {
+		return errors.Join(err, s.Close())
 	}
 	return errors.Join(work(s), s.Close())
 }

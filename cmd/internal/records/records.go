@@ -32,9 +32,10 @@ func Commands(url string) []*cobra.Command {
 
 // database is where a command that works on the record finds it: a data folder, or an address.
 type database struct {
-	data, url string // flags
-	known     string // the address in the environment: it may hold a password and is never printed
-	verifies  bool   // the command only checks the record, which an auditor does without the key
+	data, url string        // flags
+	known     string        // the address in the environment: it may hold a password and is never printed
+	verifies  bool          // the command only checks the record, which an auditor does without the key
+	cfg       config.Config // set by withStore
 }
 
 func (d *database) addFlags(c *cobra.Command) *cobra.Command {
@@ -104,7 +105,7 @@ func verifyCommand(url string) *cobra.Command {
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
 	verify.AddCommand(d.addFlags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.withUnlockedStore(c, func(s *stores.Store, _ config.Config) error {
+			return d.withUnlockedStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
 				if err != nil {
 					return err
@@ -130,32 +131,28 @@ func verifyCommand(url string) *cobra.Command {
 
 // verifyAll verifies the hash chains and attachments of all cases and the audit log, and then the results of the cases.
 func (d *database) verifyAll(c *cobra.Command) error {
-	return d.withUnlockedStore(c, func(s *stores.Store, cfg config.Config) error {
-		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
+	return d.withUnlockedStore(c, func(s *stores.Store) error {
+		if d.url+d.known == "" {
+			dir, err := filepath.Abs(d.data)
+			if err != nil {
+				return err
+			}
+			d.cfg.BlobURL = datadir.FilesURL(dir)
+		}
+		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, d.cfg.BlobURL); err != nil {
 			return err
 		}
-		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)
+		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, d.cfg)
 	})
 }
 
 // withUnlockedStore is withStore that also unlocks the store if the installation's keys are available.
-func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store, config.Config) error) error {
-	cfg, err := d.loadSettings()
-	if err != nil {
-		return err
-	}
-	if d.url+d.known == "" {
-		dir, err := filepath.Abs(d.data)
-		if err != nil {
-			return err
-		}
-		cfg.BlobURL = datadir.FilesURL(dir)
-	}
+func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) error) error {
 	return d.withStore(c, func(s *stores.Store) error {
-		if _, err := keyring.Unlock(c.Context(), s, cfg.Keys()); err != nil {
+		if _, err := keyring.Unlock(c.Context(), s, d.cfg.Keys()); err != nil {
 			return err
 		}
-		return use(s, cfg)
+		return use(s)
 	})
 }
 

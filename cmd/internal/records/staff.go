@@ -35,11 +35,7 @@ func staffCommand(url string) *cobra.Command {
 				return err
 			}
 			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
-				cfg, err := d.loadSettings()
-				if err != nil {
-					return "", err
-				}
-				unlocked, err := keyring.Unlock(ctx, s, cfg.Keys())
+				unlocked, err := keyring.Unlock(ctx, s, d.cfg.Keys())
 				if err != nil {
 					return "", err
 				}

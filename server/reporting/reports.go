@@ -217,14 +217,6 @@ func splitTasksAndWaits(sums []record.SpellSum) (tasks, waits []record.SpellSum)
 	return tasks, waits
 }
 
-func figuresOf(sums []record.SpellSum) Figures {
-	var all tally
-	for _, s := range sums {
-		all.add(s)
-	}
-	return all.figures()
-}
-
 // countOverdueTasks counts the open tasks past their deadline by unit, so that a unit which answers nothing does not look fast.
 func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, unit string) (map[string]int, error) {
 	f, _ := s.dueFilter(BoardFilter{Unit: unit})
@@ -240,17 +232,17 @@ func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, uni
 
 // unitFigures returns the figures of each unit that has answered tasks or has overdue ones, in the order of the tree.
 func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[string]int) []UnitFigures {
-	by := tallies{}
-	for _, s := range sums {
-		by.getOrCreate(s.Unit).add(s)
-	}
+	by := map[string][]record.SpellSum{}
 	for unit := range late {
-		by.getOrCreate(unit)
+		by[unit] = nil
+	}
+	for _, s := range sums {
+		by[s.Unit] = append(by[s.Unit], s)
 	}
 	rows := make([]UnitFigures, 0, len(by))
 	for _, code := range codesInTreeOrder(units, by) {
 		rows = append(rows, UnitFigures{
-			Unit: code, Name: unitName(units, code), Above: streetNameOf(units, code), Figures: by[code].figures(), OverdueNow: late[code],
+			Unit: code, Name: unitName(units, code), Above: streetNameOf(units, code), Figures: figuresOf(by[code]), OverdueNow: late[code],
 		})
 	}
 	return rows
@@ -304,15 +296,15 @@ func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 
 // waitFigures returns the figures of the waits for each outside party, the longest total first.
 func waitFigures(sums []record.SpellSum) []WaitFigures {
-	by := tallies{}
+	by, days := map[string][]record.SpellSum{}, map[string]int{}
 	for _, s := range sums {
-		by.getOrCreate(s.Court).add(s)
+		by[s.Court] = append(by[s.Court], s)
+		days[s.Court] += s.Days * s.Count
 	}
 	rows := make([]WaitFigures, 0, len(by))
-	for court, t := range by {
-		rows = append(rows, WaitFigures{
-			Court: court, Count: t.sum.Count, Days: t.sum.Days, Median: t.days.percentile(50), P90: t.days.percentile(90), Longest: t.days.longest(),
-		})
+	for court, waits := range by {
+		f := figuresOf(waits)
+		rows = append(rows, WaitFigures{Court: court, Count: f.Count, Days: days[court], Median: f.Median, P90: f.P90, Longest: f.Longest})
 	}
 	slices.SortFunc(rows, func(a, b WaitFigures) int {
 		return cmp.Or(cmp.Compare(b.Days, a.Days), strings.Compare(a.Court, b.Court))

@@ -23,41 +23,22 @@ func (s histogram) percentile(percent int) int {
 	return 0
 }
 
-func (s histogram) longest() int {
-	longest := 0
-	for days := range s {
-		longest = max(longest, days)
+// figuresOf adds up the durations and counts of finished tasks or waits.
+func figuresOf(sums []record.SpellSum) (f Figures) {
+	days := histogram{}
+	for _, s := range sums {
+		days[s.Days] += s.Count
+		f.Count += s.Count
+		f.Dated += s.Dated
+		f.Late += s.Late
+		f.Silent += s.Silent
+		f.Returned += s.Returned
+		f.Yellow += s.Yellow
+		f.Red += s.Red
 	}
-	return longest
-}
-
-// tally accumulates the durations and counts of finished tasks or waits.
-type tally struct {
-	days histogram
-	sum  record.SpellSum
-}
-
-func (t *tally) add(s record.SpellSum) {
-	if t.days == nil {
-		t.days = histogram{}
-	}
-	t.days[s.Days] += s.Count
-	t.sum.Days += s.Days * s.Count
-	t.sum.Count += s.Count
-	t.sum.Dated += s.Dated
-	t.sum.Late += s.Late
-	t.sum.Silent += s.Silent
-	t.sum.Returned += s.Returned
-	t.sum.Yellow += s.Yellow
-	t.sum.Red += s.Red
-}
-
-func (t *tally) figures() Figures {
-	return Figures{
-		Count: t.sum.Count, Median: t.days.percentile(50), P90: t.days.percentile(90), Longest: t.days.longest(),
-		Dated: t.sum.Dated, Late: t.sum.Late, LatePercent: percent(t.sum.Late, t.sum.Dated), Silent: t.sum.Silent,
-		Returned: t.sum.Returned, ReturnedPercent: percent(t.sum.Returned, t.sum.Count), Yellow: t.sum.Yellow, Red: t.sum.Red,
-	}
+	f.Median, f.P90, f.Longest = days.percentile(50), days.percentile(90), days.percentile(100)
+	f.LatePercent, f.ReturnedPercent = percent(f.Late, f.Dated), percent(f.Returned, f.Count)
+	return f
 }
 
 // percent returns part as a percentage of whole, rounded down so that it never overstates. It is 0 if whole is.
@@ -66,13 +47,4 @@ func percent(part, whole int) int {
 		return 0
 	}
 	return part * 100 / whole
-}
-
-type tallies map[string]*tally
-
-func (t tallies) getOrCreate(name string) *tally {
-	if t[name] == nil {
-		t[name] = &tally{}
-	}
-	return t[name]
 }

@@ -36,7 +36,7 @@ type Options struct {
 
 	Reader      Reader
 	News        News
-	Audit       AuditLog
+	Audit       auth.AuditLog
 	Idempotency rest.Idempotency
 	Clock       clock.Clock
 
@@ -77,13 +77,6 @@ type News interface {
 	// MessagesAfter returns the users with in-app messages after a sequence number, and the newest number.
 	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
 	LastMessage(ctx context.Context) (int64, error)
-}
-
-// AuditLog is the audit log (管理记录).
-type AuditLog interface {
-	// WriteAudit appends an entry for an event that changes no data, such as a sign-in or a denied request. The actor
-	// comes from the context.
-	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }
 
 // validate returns an error that names the required options that are not set.

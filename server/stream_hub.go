@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -38,7 +39,7 @@ type hub struct {
 	streams       map[*subscription]struct{}
 	streamsByUser map[string]int
 	cancel        context.CancelFunc // of the poller, nil while it does not run
-	done          chan struct{}
+	poller        sync.WaitGroup
 	closed        bool
 }
 
@@ -67,8 +68,8 @@ func (h *hub) subscribe(ctx context.Context, user string) (*subscription, error)
 			return nil, err
 		}
 		polling, cancel := context.WithCancel(context.Background()) // it outlives the stream that started it
-		h.cancel, h.done = cancel, make(chan struct{})
-		go h.poll(polling, f, h.done)
+		h.cancel = cancel
+		h.poller.Go(func() { h.poll(polling, f) })
 	}
 	sub := &subscription{user: user, ch: make(chan update, maxWaiting)}
 	h.streams[sub] = struct{}{}
@@ -102,20 +103,16 @@ func (h *hub) close() {
 	for sub := range h.streams {
 		h.drop(sub)
 	}
-	cancel, done := h.cancel, h.done
-	h.mu.Unlock()
-	if cancel != nil {
-		cancel()
-		<-done
+	if h.cancel != nil {
+		h.cancel()
 	}
+	h.mu.Unlock()
+	h.poller.Wait()
 }
 
-// poll periodically reads new changes and messages and broadcasts them. When ctx ends it closes done.
-func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
-	defer close(done)
-	tick := time.NewTicker(h.interval)
-	defer tick.Stop()
-	for {
+// poll periodically reads new changes and messages and broadcasts them.
+func (h *hub) poll(ctx context.Context, f *feed) {
+	jobs.Poll(ctx, h.interval, func() (done bool) {
 		var n update
 		var changesErr, audienceErr, toldErr error
 		if n.changes, changesErr = f.nextChanges(ctx); len(n.changes) > 0 {
@@ -123,7 +120,7 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 		}
 		n.notified, toldErr = f.nextNotifiedUsers(ctx)
 		if ctx.Err() != nil {
-			return
+			return true
 		}
 		if err := errors.Join(changesErr, audienceErr, toldErr); err != nil {
 			h.logError(err)
@@ -131,12 +128,8 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 		if len(n.changes)+len(n.notified) > 0 {
 			h.broadcast(n)
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
-	}
+		return false
+	})
 }
 
 // broadcast sends an update to every stream, and drops a stream whose buffer is full.

@@ -72,10 +72,8 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.findMovedDeadlines(ctx, next)
-	if err != nil {
-		return nil, err
-	}
+	moved, err := s.findMovedDeadlines(ctx, next)
+	v := summarizeMoved(moved)
 	for d := (calendar.Date{Year: in.Year, Month: time.January, Day: 1}); d.Year == in.Year; d = d.AddDays(1) {
 		switch was, is := now.IsWorkday(d), next.IsWorkday(d); {
 		case was && !is:
@@ -84,7 +82,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 			v.Work = append(v.Work, d.String())
 		}
 	}
-	return rest.Answer(v), nil
+	return rest.Answer(v), err
 }
 
 // checkYear validates a year's table, and assigns the next version if it has none.
@@ -125,35 +123,35 @@ func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.findMovedDeadlines(ctx, cal))
+	moved, err := s.findMovedDeadlines(ctx, cal)
+	return rest.Answer(summarizeMoved(moved)), err
 }
 
 // maxListedDeadlines is how many changed deadlines a response lists; the rest are only counted.
 const maxListedDeadlines = 500
 
 // findMovedDeadlines returns the running deadlines in the caller's scope that a calendar would move.
-func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
-	v := CalendarChanges{Off: []string{}, Work: []string{}, Deadlines: []DeadlineChange{}}
+func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar) (moved []DeadlineChange, _ error) {
 	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
 	if err != nil {
-		return v, err
+		return nil, err
 	}
 	now := s.Clock.Now()
 	for _, d := range running {
 		next, moves, err := d.Recompute(cal)
 		if err != nil {
-			return v, err
+			return nil, err
 		}
-		if !moves {
-			continue
-		}
-		v.Total++
-		if len(v.Deadlines) < maxListedDeadlines {
-			v.Deadlines = append(v.Deadlines, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
+		if moves {
+			moved = append(moved, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
 				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
 		}
 	}
-	return v, nil
+	return moved, nil
+}
+
+func summarizeMoved(moved []DeadlineChange) CalendarChanges {
+	return CalendarChanges{Deadlines: moved[:min(len(moved), maxListedDeadlines)], Total: len(moved)}
 }
 
 // redateConcurrency is how many cases are updated concurrently, and redateBudget how long the request waits. The remaining
@@ -173,17 +171,13 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	if err != nil {
 		return nil, err
 	}
-	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
+	moved, err := s.findMovedDeadlines(ctx, cal)
 	if err != nil {
 		return nil, err
 	}
 	var numbers []string
-	for _, d := range running {
-		_, moves, err := d.Recompute(cal)
-		if err != nil {
-			return nil, err
-		}
-		if moves && !slices.Contains(numbers, d.Case) && (in.Body.All || slices.Contains(in.Body.Cases, d.Case)) {
+	for _, d := range moved {
+		if !slices.Contains(numbers, d.Case) && (in.Body.All || slices.Contains(in.Body.Cases, d.Case)) {
 			numbers = append(numbers, d.Case)
 		}
 	}

@@ -184,9 +184,8 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 
-// appointToCustomPost appoints the user of p to all duties of a custom post, or proposes that if it needs a second person. It
-// returns the row of the first duty.
-func (s *Service) appointToCustomPost(ctx context.Context, id string, unit record.Unit, p record.Post) (*rest.Reply[record.Post], error) {
+// customPostRows returns the rows that appoint the user of p to all duties of a custom post.
+func (s *Service) customPostRows(ctx context.Context, id string, unit record.Unit, p record.Post) ([]record.Post, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err != nil {
 		return nil, err
@@ -207,12 +206,5 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 	for i := range rows {
 		rows[i].ID = rand.Text()
 	}
-	switch waits, err := s.needsApproval(ctx, rows); {
-	case err != nil:
-		return nil, err
-	case waits:
-		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
-		return rest.Answer(rows[0]), err
-	}
-	return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
+	return rows, nil
 }

@@ -96,27 +96,24 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	}
 	held := map[string][]record.Post{}
 	lasting := false
-	var ends calendar.Date // the last day of the administrator who stays longest
+	ends := "" // the last day of the administrator who stays longest
 	for _, p := range posts {
 		if !slices.ContainsFunc(held[p.User], func(o record.Post) bool { return o.Role == p.Role }) {
 			held[p.User] = append(held[p.User], p)
 		}
-		if p.Role != procedure.Admin {
-			continue
-		}
-		lasting = lasting || p.To == ""
-		if p.To != "" {
-			last, err := calendar.ParseDate(p.To)
-			if err != nil {
-				return nil, err
-			}
-			if last.After(ends) {
-				ends = last
-			}
+		if p.Role == procedure.Admin {
+			lasting = lasting || p.To == ""
+			ends = max(ends, p.To)
 		}
 	}
-	if !lasting && !ends.IsZero() && today.DaysUntil(ends) <= warnDays {
-		v.Notes = append(v.Notes, "最后一位系统管理员的任期到 "+ends.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
+	if !lasting && ends != "" {
+		last, err := calendar.ParseDate(ends)
+		if err != nil {
+			return nil, err
+		}
+		if today.DaysUntil(last) <= warnDays {
+			v.Notes = append(v.Notes, "最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
+		}
 	}
 	for _, p := range posts {
 		if all := held[p.User]; len(all) > 1 {

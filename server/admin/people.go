@@ -21,9 +21,6 @@ func (s *Service) listUnitPeople(ctx context.Context, in *UnitPath) (*rest.Reply
 		return nil, err
 	}
 	users, err := s.Reader.Users(ctx, record.UserFilter{Unit: in.Code, InUse: true})
-	if err != nil {
-		return nil, err
-	}
 	people := []Person{}
 	for _, u := range users {
 		u.Posts = slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Unit != in.Code })
@@ -31,7 +28,7 @@ func (s *Service) listUnitPeople(ctx context.Context, in *UnitPath) (*rest.Reply
 			people = append(people, personView(u))
 		}
 	}
-	return rest.Answer(people), nil
+	return rest.Answer(people), err
 }
 
 // findPeople searches for users who can be given a task.
@@ -39,10 +36,7 @@ func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[
 	users, more, err := s.Reader.FindPeople(ctx, record.PeopleFilter{
 		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: cmp.Or(in.Near, access.From(ctx).Active.Unit), Limit: in.Limit,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(FoundPeople{People: personViews(users), More: more}), nil
+	return rest.Answer(FoundPeople{People: personViews(users), More: more}), err
 }
 
 // listUsers searches accounts. An administrator gets all accounts of the area, other users get the enabled accounts.
@@ -54,10 +48,7 @@ func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]
 		f.InUse = true
 	}
 	users, err := s.Reader.Users(ctx, f)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(personViews(users)), nil
+	return rest.Answer(personViews(users)), err
 }
 
 // findUserInArea returns an account in the administrator's area. Any other is reported as not found.
@@ -205,16 +196,20 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		ID: rand.Text(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
 	}
-	if in.Body.Custom != "" {
-		return s.appointToCustomPost(ctx, in.Body.Custom, unit, p)
-	}
 	rows := []record.Post{p}
+	if in.Body.Custom != "" {
+		if rows, err = s.customPostRows(ctx, in.Body.Custom, unit, p); err != nil {
+			return nil, err
+		}
+	}
 	switch waits, err := s.needsApproval(ctx, rows); {
 	case err != nil:
 		return nil, err
 	case waits:
 		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
 		return rest.Answer(rows[0]), err
+	case in.Body.Custom != "":
+		return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
 	}
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
 }

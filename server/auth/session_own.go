@@ -99,9 +99,6 @@ func (s *Service) EndAllSessions(ctx context.Context, user string) error {
 
 func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[]OwnSession], error) {
 	all, err := s.sessionsOf(ctx, access.From(ctx).User.ID)
-	if err != nil {
-		return nil, err
-	}
 	here := sessionManager(ctx).GetString(ctx, keyID)
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
@@ -109,7 +106,7 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.timeOf(keyStarted)), Seen: clock.Case(h.timeOf(keyLastUsed)),
 			From: h.text(keyFrom), Browser: describeBrowser(h.text(keyAgent))}
 	}
-	return rest.Answer(views), nil
+	return rest.Answer(views), err
 }
 
 func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {

@@ -26,7 +26,7 @@ type Deps struct {
 	Cases       *cases.Service
 	Auth        *auth.Service
 	Reader      Reader
-	Audit       AuditLog
+	Audit       auth.AuditLog
 	Templates   Templates
 	Retention   personal.Store
 	Periods     personal.Periods // how long the people on rolls are kept; the zero value: for ever
@@ -82,11 +82,4 @@ type Reader interface {
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
-}
-
-// AuditLog is the audit log (管理记录).
-type AuditLog interface {
-	// WriteAudit appends an entry for an event that changes no data, such as a sign-in or a denied request. The actor
-	// comes from the context.
-	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }

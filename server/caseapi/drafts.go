@@ -67,9 +67,6 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 		ids = append(ids, d.Files...)
 	}
 	files, err := s.Reader.Attachments(ctx, ids)
-	if err != nil {
-		return nil, err
-	}
 	views := make([]DraftView, 0, len(drafts))
 	for _, d := range drafts {
 		v := DraftView{Draft: d}
@@ -80,7 +77,7 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 		}
 		views = append(views, v)
 	}
-	return views, nil
+	return views, err
 }
 
 func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*rest.Reply[DraftView], error) {

@@ -62,10 +62,7 @@ func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[Lis
 		return nil, err
 	}
 	to, err := s.Reader.List(ctx, in.District, in.To)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(ListDiff{District: in.District, From: from.Version, To: to.Version, Changes: lists.Diff(from.Items, to.Items)}), nil
+	return rest.Answer(ListDiff{District: in.District, From: from.Version, To: to.Version, Changes: lists.Diff(from.Items, to.Items)}), err
 }
 
 func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[[]procedure.ListHit], error) {

@@ -11,9 +11,6 @@ import (
 
 func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Reply[record.Page[MessageView]], error) {
 	page, err := s.Notifying.Messages.Messages(ctx, access.From(ctx).User.ID, in.Unread, in.After, in.Limit)
-	if err != nil {
-		return nil, err
-	}
 	out := record.Page[MessageView]{Next: page.Next, Items: make([]MessageView, 0, len(page.Items))}
 	for _, d := range page.Items {
 		var communities []string
@@ -27,7 +24,7 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 			Unread: d.State == notify.Sent, ReadAt: d.ReadAt,
 		})
 	}
-	return rest.Answer(out), nil
+	return rest.Answer(out), err
 }
 
 func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
@@ -45,9 +42,6 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 		return nil, err
 	}
 	page, err := s.Notifying.Messages.CaseDeliveries(ctx, in.Number, in.After, in.Limit)
-	if err != nil {
-		return nil, err
-	}
 	out := record.Page[DeliveryView]{Next: page.Next, Items: make([]DeliveryView, 0, len(page.Items))}
 	for _, d := range page.Items {
 		v := DeliveryView{
@@ -60,7 +54,7 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 		}
 		out.Items = append(out.Items, v)
 	}
-	return rest.Answer(out), nil
+	return rest.Answer(out), err
 }
 
 // retryDelivery retries a failed delivery, for example after a wrong robot address or a day's outage of the mail

@@ -129,14 +129,11 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 
 func (s *Service) listTemplates(ctx context.Context, _ *rest.None) (*rest.Reply[TemplateList], error) {
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
-	if err != nil {
-		return nil, err
-	}
 	out := TemplateList{Fields: notify.FieldNames()}
 	for _, k := range notify.Kinds() {
 		out.Items = append(out.Items, templateView(k, edits))
 	}
-	return rest.Answer(out), nil
+	return rest.Answer(out), err
 }
 
 func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
@@ -159,10 +156,7 @@ func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.R
 		return nil, procedure.Invalidf(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
 	}
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(templateView(in.Kind, edits)), nil
+	return rest.Answer(templateView(in.Kind, edits)), err
 }
 
 // saveTemplate stores the template of a kind of message. It requires an administrator of the city.

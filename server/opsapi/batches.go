@@ -112,22 +112,16 @@ func batchView(who *access.Principal, b ops.Batch) BatchView {
 
 func (s *Service) listBatches(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[BatchView]], error) {
 	page, err := s.Batches.Batches(ctx, monitoredArea(ctx), in.After, in.Limit)
-	if err != nil {
-		return nil, err
-	}
 	views := record.Page[BatchView]{Items: make([]BatchView, len(page.Items)), Next: page.Next}
 	for i, b := range page.Items {
 		views.Items[i] = batchView(access.From(ctx), b)
 	}
-	return rest.Answer(views), nil
+	return rest.Answer(views), err
 }
 
 func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[BatchView], error) {
 	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(batchView(access.From(ctx), b)), nil
+	return rest.Answer(batchView(access.From(ctx), b)), err
 }
 
 func (s *Service) listBatchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
@@ -139,9 +133,6 @@ func (s *Service) listBatchItems(ctx context.Context, in *batchItemsInput) (*res
 
 // confirmBatch records the second person's approval of an irreversible batch, after re-authentication.
 func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
-	if err := s.requireProofForBatch(ctx, in.ID); err != nil {
-		return nil, err
-	}
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
 }
 
@@ -161,9 +152,6 @@ func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision])
 // startBatch starts a batch. Its running state is stored first; if the engine is unreachable now, housekeeping starts
 // it later.
 func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision], what string) (*rest.Reply[BatchView], error) {
-	if err := s.requireProofForBatch(ctx, in.ID); err != nil {
-		return nil, err
-	}
 	out, err := s.actOnBatch(ctx, in.ID, ops.BatchAct{What: what, Version: in.Body.Version, Text: in.Body.Text})
 	if err != nil {
 		return nil, err
@@ -176,15 +164,6 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 	return out, nil
 }
 
-// requireProofForBatch requires re-authentication if a batch's repair is irreversible.
-func (s *Service) requireProofForBatch(ctx context.Context, id string) error {
-	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), id)
-	if err != nil || !b.Second {
-		return err
-	}
-	return s.Auth.RequireProof(ctx)
-}
-
 // actOnBatch applies an action to a batch in the caller's name, after checking the rule of the second person.
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
@@ -195,24 +174,28 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 		return nil, err
 	}
 	b, err := s.Batches.ActOnBatch(ctx, area, id, a)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(batchView(who, b)), nil
+	return rest.Answer(batchView(who, b)), err
 }
 
-// requireSecondForBatch checks that the confirmer of an irreversible batch is neither its author nor the user who runs it.
+// requireSecondForBatch requires re-authentication for an irreversible batch, and checks that its confirmer is neither its author nor the
+// user who runs it.
 func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
 	if what == ops.BatchStop {
 		return nil
 	}
 	b, err := s.Batches.Batch(ctx, area, id)
+	if err != nil || !b.Second {
+		return err
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return err
+	}
 	other := record.Act{User: b.Confirmer}
 	if what == ops.BatchConfirm {
 		other = record.Act{User: b.By, At: b.At}
 	}
-	if err != nil || !b.Second || other.User == "" {
-		return err
+	if other.User == "" {
+		return nil
 	}
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: b.Label}, other)
 }

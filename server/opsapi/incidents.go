@@ -47,16 +47,13 @@ func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]Inc
 		ids[i] = one.ID
 	}
 	cases, err := s.Incidents.FirstCases(ctx, access.From(ctx).Scope, ids, shownCases)
-	if err != nil {
-		return nil, err
-	}
 	views := make([]IncidentView, len(list))
 	for i, one := range list {
 		views[i] = IncidentView{
 			Incident: one, KindTitle: one.Kind.Title(), UnitName: units[one.Unit].Name, Cases: cases[one.ID], May: incidentRights(access.From(ctx), one),
 		}
 	}
-	return views, nil
+	return views, err
 }
 
 // incidentRights returns what a user may do to an incident. Only operators may act.
@@ -100,9 +97,6 @@ func (s *Service) getDetectorRuns(ctx context.Context, _ *rest.None) (*rest.Repl
 // detectorRuns returns the last run of each detector, and how stale the incident list may be.
 func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 	runs, err := s.Incidents.Runs(ctx)
-	if err != nil {
-		return RunsView{}, err
-	}
 	v := RunsView{Now: s.Clock.Now()}
 	for _, r := range runs {
 		v.Runs = append(v.Runs, RunView{
@@ -117,7 +111,7 @@ func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 		}
 	}
 	v.Fresh = v.freshness()
-	return v, nil
+	return v, err
 }
 
 // sweepTimeout is how long people wait for a sweep.

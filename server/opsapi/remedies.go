@@ -142,10 +142,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	}
 	p := ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: describeOrder(order, offers), Sentence: i.Sentence.Text,
 		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Title(), Post: who.Active.ID, At: act.At, State: ops.Pending}
-	if err := s.Proposals.Propose(ctx, p); err != nil {
-		return nil, err
-	}
-	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), nil
+	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
 }
 
 // describeOrder returns exactly what an order asks for, for the second person who confirms it.

@@ -89,7 +89,7 @@ func normalizeCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// findFilingByCode returns the latest filing of a tracking code, or errObjectorsCode for the code of an objection. Wrong codes count
+// findFilingByCode returns the latest filing of a tracking code, or the command of an objection with errObjectorsCode. Wrong codes count
 // towards a rate limit, which only deters attempts: codes cannot be guessed.
 func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Command, error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(typed)))
@@ -104,7 +104,7 @@ func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Co
 		return record.Command{}, err
 	}
 	if first.Action == procedure.ActObject {
-		return record.Command{}, errObjectorsCode
+		return first, errObjectorsCode
 	}
 	return s.followReopenings(ctx, typed, first)
 }
@@ -113,7 +113,7 @@ func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Co
 func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (*rest.Reply[Followed], error) {
 	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if errors.Is(err, errObjectorsCode) {
-		return s.followObjection(ctx, in.Body.Code)
+		return s.followObjection(ctx, filed)
 	}
 	if err != nil {
 		return nil, err

@@ -187,15 +187,7 @@ func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[Objec
 var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector", "这是异议的查询码，只能用来看异议的答复。")
 
 // followObjection returns an objection and its reply to the objector, and nothing else of the case.
-func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply[Followed], error) {
-	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(code)))
-	if err != nil {
-		return nil, err
-	}
-	c, err := s.Cases.Reader.Command(ctx, id)
-	if err != nil {
-		return nil, err
-	}
+func (s *Service) followObjection(ctx context.Context, c record.Command) (*rest.Reply[Followed], error) {
 	k, n, err := s.findObjectableNotice(ctx, c.Notice.Notice)
 	if err != nil {
 		return nil, err

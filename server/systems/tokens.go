@@ -38,10 +38,7 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	text, digest := access.NewToken()
 	t := record.ServiceToken{ID: rand.Text(), Account: a.Code, Digest: digest, Hint: text[len(text)-hintLength:], Issuer: who.User.ID,
 		IssuerName: who.User.Title(), Issued: now, Expires: now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays))}
-	if err := s.Store.AddServiceToken(ctx, t); err != nil {
-		return nil, err
-	}
-	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), nil
+	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), s.Store.AddServiceToken(ctx, t)
 }
 
 func (s *Service) revokeToken(ctx context.Context, in *PartPath) (*rest.Done, error) {

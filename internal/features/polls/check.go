@@ -29,32 +29,29 @@ func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledg
 	if err != nil {
 		return found, err
 	}
-	for filter := (ballot.PollFilter{Limit: 200}); ; {
-		page, err := polls.PollPage(ctx, record.Scope{{Everything: true}}, filter)
+	all, err := record.ReadAll(func(after string) (record.Page[ballot.Listed], error) {
+		return polls.PollPage(ctx, record.Scope{{Everything: true}}, ballot.PollFilter{After: after, Limit: 200})
+	})
+	if err != nil {
+		return found, err
+	}
+	for _, p := range all {
+		gaps, err := polls.Gaps(ctx, p.Number)
 		if err != nil {
 			return found, err
 		}
-		for _, p := range page.Items {
-			gaps, err := polls.Gaps(ctx, p.Number)
-			if err != nil {
-				return found, err
-			}
-			newest, faults, err := k.Check(ctx, p.Poll, gaps)
-			if err != nil {
-				return found, err
-			}
-			for _, fault := range faults {
-				found.Faults = append(found.Faults, "表决 "+p.Number+"："+fault)
-			}
-			if newest.Note != "" {
-				found.newest[p.Number] = newest.Note
-			}
-			found.Polls, found.Leaves = found.Polls+1, found.Leaves+p.Leaves
-			unknown = slices.DeleteFunc(unknown, func(number string) bool { return number == p.Number })
+		newest, faults, err := k.Check(ctx, p.Poll, gaps)
+		if err != nil {
+			return found, err
 		}
-		if filter.After = page.Next; filter.After == "" {
-			break
+		for _, fault := range faults {
+			found.Faults = append(found.Faults, "表决 "+p.Number+"："+fault)
 		}
+		if newest.Note != "" {
+			found.newest[p.Number] = newest.Note
+		}
+		found.Polls, found.Leaves = found.Polls+1, found.Leaves+p.Leaves
+		unknown = slices.DeleteFunc(unknown, func(number string) bool { return number == p.Number })
 	}
 	for _, number := range unknown {
 		found.Faults = append(found.Faults, "表决 "+number+"：有它的检查点，数据库里却没有这次表决")

@@ -20,7 +20,7 @@ func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.F
 	var failed []polling.FailedVote
 	for _, p := range polls {
 		if p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome != rules.Passed {
-			failed = append(failed, polling.FailedVote{Number: p.Number, Title: p.Title, Ended: p.Finished()})
+			failed = append(failed, polling.FailedVote{Number: p.Number, Title: p.Title, Ended: p.Result.At})
 		}
 	}
 	return failed, err

@@ -36,13 +36,10 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
 		return loadedPoll{}, err
 	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return loadedPoll{}, err
-	}
 	if m.who, err = h.Access.ForCase(ctx, access.From(ctx), number); err != nil {
 		return loadedPoll{}, err
 	}
+	units := m.who.Units()
 	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
 		m.canEnter = true

@@ -209,14 +209,9 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 		return large
 	}
 	if voters < ballot.SmallCell && len(large) > 0 {
-		least := 0
-		for i, c := range large {
-			if c.Voters < large[least].Voters {
-				least = i
-			}
-		}
-		small = append(small, large[least])
-		large = slices.Delete(large, least, least+1)
+		least := slices.MinFunc(large, func(a, b ballot.Cell) int { return cmp.Compare(a.Voters, b.Voters) })
+		small = append(small, least)
+		large = slices.DeleteFunc(large, func(c ballot.Cell) bool { return c.Building == least.Building })
 		slices.SortFunc(small, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
 	}
 	return append(large, sumCells(small))

@@ -22,11 +22,6 @@ type DaysInput struct {
 	Last  calendar.Date `json:"last"`
 }
 
-type daysInput struct {
-	PollPath
-	Body DaysInput
-}
-
 // maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
 const maxDaysAhead = 366
 
@@ -70,7 +65,7 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 }
 
 // ChooseDays sets the voting days that the notice is going to name.
-func (h *Handlers) ChooseDays(ctx context.Context, in *daysInput) (*rest.Done, error) {
+func (h *Handlers) ChooseDays(ctx context.Context, in *pollInput[DaysInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err

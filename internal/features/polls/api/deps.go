@@ -89,7 +89,6 @@ type Reader interface {
 	Case(ctx context.Context, s record.Scope, number string) (record.Case, error)
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
-	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 

@@ -33,11 +33,6 @@ type CanvassersInput struct {
 	Users []string `json:"users" maxItems:"200" doc:"their accounts"`
 }
 
-type canvassersInput struct {
-	PollPath
-	Body CanvassersInput
-}
-
 const maxSearchedSheets = 2000
 
 // doorPage returns the console path of the page for a poll's door ballots.
@@ -126,12 +121,12 @@ func (h *Handlers) holdsPost(u record.User, match func(record.Post) bool) bool {
 
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
 // witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
-func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[DoorResult], error) {
+func (h *Handlers) CastAtDoor(ctx context.Context, in *pollInput[DoorInput]) (*rest.Reply[DoorResult], error) {
 	m, err := h.loadForDoor(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	files, err := h.Cases.UsableFiles(ctx, attachmentIDs(in.Body.Files, in.Body.Signed))
+	files, err := h.Cases.UsableFiles(ctx, ballot.AttachmentIDs(in.Body.Files, in.Body.Signed))
 	if err != nil {
 		return nil, err
 	}
@@ -201,15 +196,12 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 }
 
 // NameCanvassers replaces the people who may take ballots at the door, and notifies each of them once.
-func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*rest.Done, error) {
+func (h *Handlers) NameCanvassers(ctx context.Context, in *pollInput[CanvassersInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := m.who.Units()
 	inDistrict := func(p record.Post) bool {
 		return strings.HasPrefix(units[p.Unit].Path, record.AreaOf(units[m.poll.Unit]))
 	}

@@ -16,6 +16,12 @@ type PollPath struct {
 	Number string `path:"number" maxLength:"40"`
 }
 
+// pollInput is a request to a poll with a body.
+type pollInput[B any] struct {
+	PollPath
+	Body B
+}
+
 type rollLinesInput struct {
 	PollPath
 	rest.Paging
@@ -56,11 +62,6 @@ type ObjectionInput struct {
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
-type objectInput struct {
-	PollPath
-	Body ObjectionInput
-}
-
 type objectionsInput struct {
 	PollPath
 	About string `query:"about" enum:"roll,result" doc:"both when left out"`
@@ -89,11 +90,6 @@ type LettersInput struct {
 	Limit    int    `json:"limit,omitempty" minimum:"1" maximum:"200" default:"50"`
 }
 
-type lettersInput struct {
-	PollPath
-	Body LettersInput
-}
-
 type printSheetsInput struct {
 	PollPath
 	rest.Paging
@@ -117,11 +113,6 @@ type SheetInput struct {
 	Received time.Time     `json:"received,omitzero" doc:"when it was handed in; if left out: now, or just before the close"`
 }
 
-type sheetInput struct {
-	PollPath
-	Body SheetInput
-}
-
 // DoorInput is a ballot taken at the door.
 type DoorInput struct {
 	Voter       string        `json:"voter" minLength:"1" maxLength:"20"`
@@ -140,24 +131,9 @@ type AsideInput struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"the witness reads it"`
 }
 
-type asideInput struct {
-	PollPath
-	Body AsideInput
-}
-
-type doorInput struct {
-	PollPath
-	Body DoorInput
-}
-
 // SignedInput names a voter who signed for a ballot sheet.
 type SignedInput struct {
 	Voter string `json:"voter" minLength:"1" maxLength:"20"`
-}
-
-type signedInput struct {
-	PollPath
-	Body SignedInput
 }
 
 type voterPath struct {
@@ -173,29 +149,14 @@ type CertifiedInput struct {
 	Totals   rules.Totals `json:"totals"`
 }
 
-type certifiedInput struct {
-	PollPath
-	Body CertifiedInput
-}
-
 // ReminderInput selects the voters to remind.
 type ReminderInput struct {
 	Building string `json:"building,omitempty" maxLength:"50"`
 }
 
-type reminderInput struct {
-	PollPath
-	Body ReminderInput
-}
-
 // ResumeInput is the reason for resuming a vote despite a gap in its ledger.
 type ResumeInput struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"500" doc:"everybody reads it on the public page"`
-}
-
-type resumeInput struct {
-	PollPath
-	Body ResumeInput
 }
 
 // CodeInput carries a personal code in the body, which keeps it out of logs and browser history.

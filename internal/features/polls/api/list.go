@@ -67,10 +67,7 @@ func (h *Handlers) loadPollPage(ctx context.Context, q PollQuery, after string, 
 	if err != nil {
 		return out, err
 	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return out, err
-	}
+	units := access.From(ctx).Units()
 	out.Next = polls.Next
 	for _, l := range polls.Items {
 		row, err := h.buildPollRow(ctx, l)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
@@ -26,10 +27,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *PollQuery) (*rest.Stream, e
 	if err != nil {
 		return nil, err
 	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	sheet := table.Sheet{Name: "表决", Texts: []float64{18, 40, 16, 22, 18, 28, 14, 12, 12, 10, 10, 10, 10, 12, 20, 48, 16, 22, 12},
 		Heads: []any{"编号", "事项", "小区", "组织单位", "所属街道", "表决规则", "状态", "开始", "截止", "计票单位", "表决人数", "已收票数", "参与比例", "面积参与比例",
 			"结果", "还能通过吗", "下一步", "等谁", "期限"}}

@@ -6,6 +6,7 @@
 package ballot
 
 import (
+	"slices"
 	"time"
 
 	"gongzhi/internal/identity"
@@ -119,14 +120,6 @@ type Canvasser struct {
 // TakesSheets reports whether paper and door ballots can be entered or set aside.
 func (p Poll) TakesSheets() bool { return p.State == Open || p.State == Closed && p.Entering }
 
-// Finished returns the time of the count, or the zero time before it. The cool-off after a failed vote runs from then.
-func (p Poll) Finished() time.Time {
-	if p.Result == nil {
-		return time.Time{}
-	}
-	return p.Result.At
-}
-
 // Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
 	Totals  rules.Totals  `json:"totals"`
@@ -228,7 +221,7 @@ type RollVersion struct {
 	Why         string       `json:"why"` // 导入, 更正：…
 	By          string       `json:"by"`  // name
 	At          time.Time    `json:"at"`  // case time
-	// Exposure is passed to Store.AddRoll and read back from Poll.
+	// Exposure is passed to the store's AddRoll and read back from Poll.
 	Exposure *Exposure `json:"-"`
 }
 
@@ -280,6 +273,14 @@ type Cast struct {
 	Received time.Time `json:"received,omitzero"`
 	// DoorOnly means that By is a canvasser, who may only enter the door ballots that they took or witnessed.
 	DoorOnly bool `json:"door_only,omitempty"`
+}
+
+// AttachmentIDs returns a ballot's files, followed by the signed list's id if there is one.
+func AttachmentIDs(files []string, signed string) []string {
+	if signed == "" {
+		return files
+	}
+	return append(slices.Clip(files), signed)
 }
 
 // AgentKey normalizes the number or name of a proxy (Cast.Proxy) for comparison. It is empty if there is none.

@@ -17,7 +17,7 @@ const (
 	batchTimeout = 30 * time.Second
 )
 
-// Caster accepts ballots, several in one transaction. A Store implements it.
+// Caster accepts ballots, several in one transaction. The polls' store implements it.
 type Caster interface {
 	Cast(ctx context.Context, casts []Cast, clock func(time.Time) time.Time) []Accepted
 }

@@ -323,7 +323,7 @@ func TestTemplates(t *testing.T) {
 		assert.Equal(t, "\uFEFF"+strings.Join(heads[0], ",")+"\r\n", string(csvFile))
 	}
 	_, err := ballot.Template(rules.ByOwner, "pdf")
-	refused(t, err, ballot.CodeRollFormat, "format")
+	refused(t, err, "roll.format", "format")
 	_, err = ballot.Template("car", "xlsx")
 	refused(t, err, ballot.CodeRollCounting, "counting")
 }

@@ -155,10 +155,7 @@ func ownerSetKey(l Line) string { return joinSortedOwners(l, ownerID) }
 
 // joinSortedOwners applies what to each owner of a line, and joins the sorted results.
 func joinSortedOwners(l Line, what func(Owner) string) string {
-	texts := make([]string, len(l.Owners))
-	for i, o := range l.Owners {
-		texts[i] = what(o)
-	}
+	texts := l.mapOwners(what)
 	slices.Sort(texts)
 	return strings.Join(texts, "\n")
 }

@@ -11,14 +11,9 @@ import (
 
 // Error codes that reject a whole file. A problem in one line is a table.BadLine.
 const (
-	CodeRollFormat     = "roll.format"     // no spreadsheet
-	CodeRollSize       = "roll.too_large"  // bytes, unpacked bytes, rows or columns
-	CodeRollUnreadable = "roll.unreadable" // broken
-	CodeRollEncoding   = "roll.encoding"   // neither UTF-8 nor GB18030
-	CodeRollColumns    = "roll.columns"    // a required column is missing, or one is there twice
-	CodeRollEmpty      = "roll.empty"      // no line
-	CodeRollCounting   = "roll.counting"   // unknown unit of counting
-	CodeRollSpeaker    = "roll.speaker"    // one buyer with two voters
+	CodeRollEmpty    = "roll.empty"    // no line
+	CodeRollCounting = "roll.counting" // unknown unit of counting
+	CodeRollSpeaker  = "roll.speaker"  // one buyer with two voters
 )
 
 // Limits bounds the resources that reading one file may use.

@@ -90,9 +90,14 @@ func (l Line) cellText(f field) string {
 }
 
 func (l Line) joinOwners(what func(Owner) string) string {
-	parts := make([]string, len(l.Owners))
+	return strings.Join(l.mapOwners(what), "；")
+}
+
+// mapOwners applies what to each owner of the line.
+func (l Line) mapOwners(what func(Owner) string) []string {
+	texts := make([]string, len(l.Owners))
 	for i, o := range l.Owners {
-		parts[i] = what(o)
+		texts[i] = what(o)
 	}
-	return strings.Join(parts, "；")
+	return texts
 }

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Store persists polls. Refusals are *procedure.Error with the codes below; any other error is internal. Every write
+// Store persists what the workflow does to polls. Refusals are *procedure.Error with the codes below; any other error is internal. Every write
 // is atomic. Times passed in are case time. Whether something falls within the window is decided by the database's
 // clock, which clock converts to case time.
 type Store interface {
@@ -17,8 +17,6 @@ type Store interface {
 
 	// PreparePoll creates the poll of a case. It is idempotent for the same terms and refuses different ones.
 	PreparePoll(ctx context.Context, t Terms) error
-	// AddRoll stores a new version of the roll with its fingerprint; refused once the roll is frozen.
-	AddRoll(ctx context.Context, number string, lines []Line, v RollVersion) (RollVersion, error)
 	// FreezeRoll stores the voters of a version and their codes, both in any order; it writes the codes while waiting
 	// for the first voter. For a frozen roll it does nothing and consumes neither sequence. It refuses a version that
 	// is not the newest, an empty roll, and a roll with unanswered objections.
@@ -41,25 +39,6 @@ type Store interface {
 	SaveResult(ctx context.Context, number string, r Result) error
 	// FinishPoll ends 询异.
 	FinishPoll(ctx context.Context, number string) error
-	// SaveCertified stores the certified result of an official platform.
-	SaveCertified(ctx context.Context, number string, c Certified) error
-
-	// Cast accepts ballots, several in one transaction; each is accepted or refused atomically. clock turns the
-	// database's time into case time. It locks the ledger of each poll, so that the order of leaves is the order of
-	// acceptance.
-	Cast(ctx context.Context, casts []Cast, clock func(time.Time) time.Time) []Accepted
-	// EnterSheet stores one person's entry of a paper ballot. When the second agrees it is accepted in the same
-	// transaction.
-	EnterSheet(ctx context.Context, c Cast, clock func(time.Time) time.Time) (Sheet, *Receipt, error)
-	// MarkSigned records that a voter signed for a ballot sheet or opened the page with the code. It applies only
-	// until the close, when participation ends.
-	MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error
-
-	AddObjection(ctx context.Context, number string, o Objection) (Objection, error)
-	AnswerObjection(ctx context.Context, number string, o Objection) error
-	AddCheckpoint(ctx context.Context, number string, c Checkpoint) error
-	// HoldPoll suspends ballots until somebody decides about the gap. held is false if that was already decided.
-	HoldPoll(ctx context.Context, number string, g Gap) (held bool, err error)
 }
 
 // Accepted is the outcome of casting one ballot: a receipt or an error.
@@ -71,8 +50,6 @@ type Accepted struct {
 // Reader reads polls.
 type Reader interface {
 	Poll(ctx context.Context, number string) (Poll, error) // CodePoll when there is none
-	// PollsOf returns the polls that a unit organised, newest first: for the cool-off after a failed vote.
-	PollsOf(ctx context.Context, unit string, limit int) ([]Poll, error)
 	// OpenPolls returns the numbers of the polls that are open, or closed without a result.
 	OpenPolls(ctx context.Context) ([]string, error)
 	RollVersions(ctx context.Context, number string) ([]RollVersion, error)                             // newest first

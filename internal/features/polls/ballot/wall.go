@@ -37,10 +37,7 @@ func ReadWallRoll(ctx context.Context, r Reader, number string) (RollVersion, []
 // wallLine returns the line with masked names, for the notice board.
 func (l Line) wallLine() WallLine {
 	w := WallLine{Building: l.Building, Code: l.Code, Area: l.Area}
-	names := make([]string, len(l.Owners))
-	for i, o := range l.Owners {
-		names[i] = identity.MaskName(o.Name)
-	}
+	names := l.mapOwners(func(o Owner) string { return identity.MaskName(o.Name) })
 	w.Names = strings.Join(names, "、")
 	if l.Developer {
 		w.Names = DeveloperName

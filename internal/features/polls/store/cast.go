@@ -311,7 +311,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err != nil {
 			return err
 		}
-		now, err := w.pollTime(tx, clock)
+		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
 		}

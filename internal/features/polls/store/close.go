@@ -95,7 +95,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	case p.Held:
 		return time.Time{}, ballot.HeldError()
 	}
-	now, err := w.pollTime(tx, clock)
+	now, err := w.db.Clock(tx, clock)
 	if err != nil {
 		return time.Time{}, err
 	}

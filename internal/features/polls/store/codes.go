@@ -69,10 +69,8 @@ func newCodeLookups(r *db.Reader) *groupcommit.Writer[*codeLookup] {
 			}
 			return err
 		}
-		if err := db.Each(r.Read(ctx), read, "SELECT hash, poll, no FROM poll_codes WHERE hash IN ?", []any{db.Padded(hashes)}); err != nil {
-			return fmt.Errorf("look for the code: %w", err)
-		}
-		return nil
+		err := db.Each(r.Read(ctx), read, "SELECT hash, poll, no FROM poll_codes WHERE hash IN ?", []any{db.Padded(hashes)})
+		return db.Wrap(err, "look for the code")
 	}}
 }
 

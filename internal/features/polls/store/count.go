@@ -78,18 +78,12 @@ func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit 
 }
 
 func readCountedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.CountedVoter, error) {
-	list := make([]ballot.CountedVoter, 0, min(limit, maxPreallocatedRows))
 	var v ballot.CountedVoter
-	read := func(rows *sql.Rows) error {
+	scan := func(rows *sql.Rows) (ballot.CountedVoter, error) {
 		err := rows.Scan(&v.No, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed, &v.Choice, &v.Leaf, &v.Sealed)
-		list = append(list, v)
-		return err
+		return v, err
 	}
-	err := db.Each(q, read, `SELECT v.no, v.masked, v.building, v.heads, v.area, v.signed, v.choice, COALESCE(l.text, ''), COALESCE(l.sealed, '')
+	return db.Gather(q, "the voters with their ballots", scan, `SELECT v.no, v.masked, v.building, v.heads, v.area, v.signed, v.choice, COALESCE(l.text, ''), COALESCE(l.sealed, '')
 		FROM poll_voters v LEFT JOIN poll_leaves l ON l.poll = v.poll AND l.idx = v.leaf
-		WHERE v.poll = ? AND v.no > ? ORDER BY v.no LIMIT ?`, []any{number, after, limit})
-	if err != nil {
-		return nil, fmt.Errorf("read the voters with their ballots: %w", err)
-	}
-	return list, nil
+		WHERE v.poll = ? AND v.no > ? ORDER BY v.no LIMIT ?`, number, after, limit)
 }

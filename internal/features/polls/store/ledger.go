@@ -67,7 +67,7 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 	if len(rows) == 0 {
 		return b, nil
 	}
-	now, err := w.pollTime(tx, clock)
+	now, err := w.db.Clock(tx, clock)
 	if err != nil {
 		return nil, err
 	}

@@ -145,15 +145,11 @@ func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot
 	if about != "" {
 		q = q.Where("about = ?", about)
 	}
-	var rows []objectionRow
-	if err := q.Order("n").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read objections: %w", err)
-	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row objectionRow) (ballot.Objection, error) {
+	return db.List(q.Order("n"), "objections", func(row objectionRow) (ballot.Objection, error) {
 		return rolls.Open[ballot.Objection](people, objectionLabel(row.ID), row.Body)
 	})
 }

@@ -28,7 +28,7 @@ type lockedAttachments map[string]*attachmentRow
 func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error) {
 	var ids []string
 	for _, c := range casts {
-		ids = append(ids, attachmentIDs(c)...)
+		ids = append(ids, ballot.AttachmentIDs(c.Files, c.Signed)...)
 	}
 	if len(ids) == 0 {
 		return nil, nil // on the web
@@ -44,17 +44,10 @@ func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error
 	return p, nil
 }
 
-func attachmentIDs(c ballot.Cast) []string {
-	if c.Signed == "" {
-		return c.Files
-	}
-	return append(slices.Clip(c.Files), c.Signed)
-}
-
 // checkUsable refuses, with the same error, an attachment that does not exist or that another user uploaded. It also refuses one
 // of another case, which this case's readers must not see.
 func (p lockedAttachments) checkUsable(c ballot.Cast) error {
-	for _, id := range attachmentIDs(c) {
+	for _, id := range ballot.AttachmentIDs(c.Files, c.Signed) {
 		row, ok := p[id]
 		switch {
 		case !ok || row.ByUser != c.By.User:
@@ -68,7 +61,7 @@ func (p lockedAttachments) checkUsable(c ballot.Cast) error {
 
 // attachToCase assigns a ballot's attachments to its case, so that users who may see its ballots may see them.
 func (p lockedAttachments) attachToCase(c ballot.Cast) {
-	for _, id := range attachmentIDs(c) {
+	for _, id := range ballot.AttachmentIDs(c.Files, c.Signed) {
 		p[id].CaseNumber, p[id].Ballot = c.Number, true
 	}
 }

@@ -264,11 +264,6 @@ func (w *Writer) FinishPoll(ctx context.Context, number string) error {
 	})
 }
 
-// pollTime returns the database's time as case time. Call it after locking the poll, so that the wait for the lock counts.
-func (w *Writer) pollTime(tx *gorm.DB, clock func(time.Time) time.Time) (time.Time, error) {
-	return w.db.Clock(tx, clock)
-}
-
 // notBeforeLastLeaf returns the later of at and the last leaf's time, so that a ledger's times never run backwards.
 func (r pollRow) notBeforeLastLeaf(at time.Time) time.Time {
 	if db.Micros(at) < r.LastAt {

@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"database/sql"
-	"fmt"
 	"strings"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -71,19 +70,13 @@ func (r pollRow) channels() map[ballot.Channel]int64 {
 
 // Leaves lists the ledger from an index on, in order.
 func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit int) ([]ballot.LeafRow, error) {
-	list := make([]ballot.LeafRow, 0, min(limitOrDefault(limit), maxPreallocatedRows))
 	var leaf ballot.LeafRow
-	read := func(rows *sql.Rows) error {
+	scan := func(rows *sql.Rows) (ballot.LeafRow, error) {
 		err := rows.Scan(&leaf.Index, &leaf.Text)
-		list = append(list, leaf)
-		return err
+		return leaf, err
 	}
-	err := db.Each(r.db.Read(ctx), read, "SELECT idx, text FROM poll_leaves WHERE poll = ? AND idx >= ? ORDER BY idx LIMIT ?",
-		[]any{number, from, limitOrDefault(limit)})
-	if err != nil {
-		return nil, fmt.Errorf("read the ledger: %w", err)
-	}
-	return list, nil
+	return db.Gather(r.db.Read(ctx), "the ledger", scan, "SELECT idx, text FROM poll_leaves WHERE poll = ? AND idx >= ? ORDER BY idx LIMIT ?",
+		number, from, limitOrDefault(limit))
 }
 
 // Overruled reports whether a voter has replaced, on the web, a ballot that was taken at the door.
@@ -92,10 +85,7 @@ func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM poll_leaves own JOIN poll_leaves before
 		ON before.poll = own.poll AND before.voter = own.voter AND before.n = own.n - 1
 		WHERE own.poll = ? AND own.n > 1 AND own.channel = ? AND before.channel = ? LIMIT 1) found`, number, ballot.Web, ballot.Door).Scan(&n).Error
-	if err != nil {
-		return false, fmt.Errorf("read the ledger: %w", err)
-	}
-	return n > 0, nil
+	return n > 0, db.Wrap(err, "read the ledger")
 }
 
 // LeafByTracker finds a ledger entry by the tracker on its receipt.

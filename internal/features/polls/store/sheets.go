@@ -273,15 +273,11 @@ func (r *Reader) Sheets(
 	default:
 		q = q.Where("state = ? AND NOT aside", state)
 	}
-	var rows []sheetRow
-	if err := q.Order("voter").Limit(limitOrDefault(limit)).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the sheets: %w", err)
-	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row sheetRow) (ballot.Sheet, error) {
+	return db.List(q.Order("voter").Limit(limitOrDefault(limit)), "the sheets", func(row sheetRow) (ballot.Sheet, error) {
 		doc, err := rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
 		return doc.Sheet, err
 	})

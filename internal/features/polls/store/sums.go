@@ -104,22 +104,16 @@ func (p *pollBallots) saveSums(c *db.Script) error {
 
 // Cells returns the running sums by building.
 func (r *Reader) Cells(ctx context.Context, number string) ([]ballot.Cell, error) {
-	cells := []ballot.Cell{}
-	read := func(rows *sql.Rows) error {
+	scan := func(rows *sql.Rows) (ballot.Cell, error) {
 		var c ballot.Cell
 		err := rows.Scan(&c.Building, &c.Voters, &c.Ballots, &c.All.Heads, &c.All.Area, &c.Yes.Heads, &c.Yes.Area, &c.No.Heads, &c.No.Area,
 			&c.Abstain.Heads, &c.Abstain.Area)
 		c.Cast.Heads = c.Yes.Heads + c.No.Heads + c.Abstain.Heads
 		c.Cast.Area = c.Yes.Area + c.No.Area + c.Abstain.Area
-		cells = append(cells, c)
-		return err
+		return c, err
 	}
-	err := db.Each(r.db.Read(ctx), read, `SELECT building, roll_voters, yes_voters + no_voters + abstain_voters, roll_heads, roll_area,
-		yes_heads, yes_area, no_heads, no_area, abstain_heads, abstain_area FROM poll_sums WHERE poll = ? ORDER BY building`, []any{number})
-	if err != nil {
-		return nil, fmt.Errorf("read the sums: %w", err)
-	}
-	return cells, nil
+	return db.Gather(r.db.Read(ctx), "the sums", scan, `SELECT building, roll_voters, yes_voters + no_voters + abstain_voters, roll_heads, roll_area,
+		yes_heads, yes_area, no_heads, no_area, abstain_heads, abstain_area FROM poll_sums WHERE poll = ? ORDER BY building`, number)
 }
 
 // Totals returns the current totals from the running sums.

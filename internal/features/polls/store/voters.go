@@ -89,8 +89,6 @@ func errNoVoter(no string) error {
 	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
 }
 
-const maxPreallocatedRows = 4096
-
 func limitOrDefault(limit int) int {
 	if limit < 1 {
 		return 1000
@@ -131,19 +129,13 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 
 // MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.
 func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit int) ([]ballot.MaskedVoter, error) {
-	list := make([]ballot.MaskedVoter, 0, min(limitOrDefault(limit), maxPreallocatedRows))
 	var v ballot.MaskedVoter
-	read := func(rows *sql.Rows) error {
+	scan := func(rows *sql.Rows) (ballot.MaskedVoter, error) {
 		err := rows.Scan(&v.No, &v.Pseudonym, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed)
-		list = append(list, v)
-		return err
+		return v, err
 	}
-	err := db.Each(r.db.Read(ctx), read, `SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
-		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, []any{number, after, limitOrDefault(limit)})
-	if err != nil {
-		return nil, fmt.Errorf("read the masked roll: %w", err)
-	}
-	return list, nil
+	return db.Gather(r.db.Read(ctx), "the masked roll", scan, `SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
+		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, number, after, limitOrDefault(limit))
 }
 
 // Voter finds a voter by number.

@@ -75,10 +75,7 @@ func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.
 
 // SaveSending stores the outcome of a delivery attempt.
 func (w *Writer) SaveSending(ctx context.Context, number string, s ballot.Sent) error {
-	row := witnessRow{Poll: number, Witness: s.Witness, Size: s.Size, Failures: s.Failures, Reason: s.Reason, Next: db.Micros(s.Next)}
-	if s.At != nil {
-		row.Sent = db.Micros(*s.At)
-	}
+	row := witnessRow{Poll: number, Witness: s.Witness, Size: s.Size, Sent: db.MicrosOr(s.At, 0), Failures: s.Failures, Reason: s.Reason, Next: db.Micros(s.Next)}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		return db.ErrorOf(tx.Save(&row), "keep what a witness has")
 	})

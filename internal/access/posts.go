@@ -153,9 +153,7 @@ func privilegeRank(r procedure.Role) int {
 func (p *Principal) RoleNames() string {
 	var names []string
 	for _, post := range append([]record.Post{p.Active}, p.Posts...) {
-		if name := post.Title(); !slices.Contains(names, name) {
-			names = append(names, name)
-		}
+		names = record.AppendOnce(names, post.Title())
 	}
 	return strings.Join(names, "、")
 }

@@ -106,11 +106,7 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 		}
 		s[i].Holders = append(s[i].Holders, g.Holders...)
 		s[i].Users = append(s[i].Users, g.Users...)
-		for _, path := range g.Paths {
-			if !slices.Contains(s[i].Paths, path) {
-				s[i].Paths = append(s[i].Paths, path)
-			}
-		}
+		s[i].Paths = record.AppendOnce(s[i].Paths, g.Paths...)
 	}
 	return s
 }

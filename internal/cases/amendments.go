@@ -36,11 +36,8 @@ func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, err
 	}
 	m.amendState.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
 	for _, code := range codes {
-		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {
-			if !slices.Contains(m.amendState.units, above) {
-				m.amendState.units = append(m.amendState.units, above)
-			}
-		}
+		above := strings.Split(strings.Trim(units[code].Path, "/"), "/")
+		m.amendState.units = record.AppendOnce(m.amendState.units, above...)
 	}
 	return m, nil
 }

@@ -147,9 +147,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, m Loaded) ([]AccountNote
 	}
 	var names []string
 	for _, c := range access.DistinctControls(shared) {
-		if !slices.Contains(names, c.Name) {
-			names = append(names, c.Name)
-		}
+		names = record.AppendOnce(names, c.Name)
 	}
 	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") + "的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
 	return []AccountNote{{Text: text, Warning: true}}, nil

@@ -76,7 +76,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	// An answer names no stage beyond a notice, a wait or a linked case.
 	for _, later := range s.Procedure.Stages[s.stageIndex(answered.Stage)+1:] {
 		if s.Procedure.Definition != "" || s.followsAnAnswer(later.Name) {
-			names = appendOnce(names, later.Name)
+			names = record.AppendOnce(names, later.Name)
 		}
 	}
 	for i := 0; i < len(names); i++ {
@@ -85,9 +85,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 			return true
 		}
 		for _, next := range stage.Options {
-			for _, name := range next.Then {
-				names = appendOnce(names, name)
-			}
+			names = record.AppendOnce(names, next.Then...)
 		}
 	}
 	return false

@@ -51,7 +51,7 @@ func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 		}
 		holders = append(holders, t.Holder)
 		if t.ClosedFor() == procedure.DropSilent {
-			silent = appendOnce(silent, t.Holder.Title())
+			silent = record.AppendOnce(silent, t.Holder.Title())
 		}
 	}
 	var list []Message

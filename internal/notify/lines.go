@@ -87,7 +87,7 @@ func (m Message) ListedTasks() (ids []string) {
 func (m Message) ListedCases() (numbers []string) {
 	for _, l := range m.Lines {
 		if l.Case != "" {
-			numbers = appendOnce(numbers, l.Case)
+			numbers = record.AppendOnce(numbers, l.Case)
 		}
 	}
 	return numbers
@@ -155,7 +155,7 @@ func (l Line) describeDay() string {
 func (l Line) holderNames() string {
 	var names []string
 	for _, h := range l.Holders {
-		names = appendOnce(names, h.Name)
+		names = record.AppendOnce(names, h.Name)
 	}
 	return listNames(names)
 }

@@ -105,8 +105,8 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 		stage, _ := s.Procedure.Stage(t.Stage)
 		follows := t.ClosedAt == nil && (t.Stage == lapsed.Stage || stage.Silence == procedure.Noted)
 		if (t.ID == lapsed.ID || follows) && !isApplicant(t.Holder, s.Case) {
-			steps = appendOnce(steps, "「"+t.Title+"」")
-			silent = appendOnce(silent, t.Holder.Title())
+			steps = record.AppendOnce(steps, "「"+t.Title+"」")
+			silent = record.AppendOnce(silent, t.Holder.Title())
 		}
 	}
 	if len(silent) == 0 {
@@ -160,13 +160,6 @@ func listNames(names []string) string {
 		return strings.Join(names, "、")
 	}
 	return fmt.Sprintf("%s等 %d 家", strings.Join(names[:maxNames], "、"), len(names))
-}
-
-func appendOnce(list []string, s string) []string {
-	if slices.Contains(list, s) {
-		return list
-	}
-	return append(list, s)
 }
 
 // lastAnswered returns the task that was answered last among those that match.

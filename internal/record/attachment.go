@@ -27,9 +27,7 @@ type Attachment struct {
 func AppendAttachmentIDs(ids []string, papers []procedure.Paper) []string {
 	ids = slices.Clip(ids)
 	for _, p := range papers {
-		if !slices.Contains(ids, p.ID) {
-			ids = append(ids, p.ID)
-		}
+		ids = AppendOnce(ids, p.ID)
 	}
 	return ids
 }

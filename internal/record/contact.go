@@ -2,7 +2,6 @@ package record
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 
 	"golang.org/x/text/width"
@@ -47,9 +46,7 @@ func Mobiles(text string) []string {
 			continue
 		}
 		number := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(text[i+m[2] : i+m[3]])
-		if !slices.Contains(found, number) {
-			found = append(found, number)
-		}
+		found = AppendOnce(found, number)
 		i += m[3] - 1
 	}
 	return found

@@ -1,5 +1,7 @@
 package record
 
+import "slices"
+
 // ReadAll returns the items of all pages of a list. read gets the cursor of the previous page, which is empty for the first.
 func ReadAll[T any](read func(after string) (Page[T], error)) ([]T, error) {
 	page, err := read("")
@@ -9,4 +11,14 @@ func ReadAll[T any](read func(after string) (Page[T], error)) ([]T, error) {
 		all = append(all, page.Items...)
 	}
 	return all, err
+}
+
+// AppendOnce appends each of the values that the list does not have yet.
+func AppendOnce(list []string, values ...string) []string {
+	for _, v := range values {
+		if !slices.Contains(list, v) {
+			list = append(list, v)
+		}
+	}
+	return list
 }

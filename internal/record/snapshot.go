@@ -136,9 +136,7 @@ func (d Desk) stagesBefore(stage string) []string {
 		if s.Stage == stage {
 			break
 		}
-		if !slices.Contains(names, s.Stage) {
-			names = append(names, s.Stage)
-		}
+		names = AppendOnce(names, s.Stage)
 	}
 	return names
 }

@@ -2,7 +2,6 @@ package record
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -26,9 +25,7 @@ func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, 
 // Successors returns the distinct codes, with each merged unit replaced by its successor.
 func (t Tree) Successors(codes []string) (present []string) {
 	for _, code := range codes {
-		if code = t.Successor(code); !slices.Contains(present, code) {
-			present = append(present, code)
-		}
+		present = AppendOnce(present, t.Successor(code))
 	}
 	return present
 }

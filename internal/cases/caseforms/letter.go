@@ -223,9 +223,7 @@ func joinOpinions(answers []answer) string {
 func joinUnits(answers []answer) string {
 	var units []string
 	for _, a := range answers {
-		if !slices.Contains(units, a.unit) {
-			units = append(units, a.unit)
-		}
+		units = record.AppendOnce(units, a.unit)
 	}
 	return strings.Join(units, "、")
 }

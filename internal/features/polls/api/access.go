@@ -53,9 +53,7 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 func refuseWithoutRole(roles []procedure.Role) error {
 	var titles []string
 	for _, r := range roles {
-		if !slices.Contains(titles, r.Title()) {
-			titles = append(titles, r.Title())
-		}
+		titles = record.AppendOnce(titles, r.Title())
 	}
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }

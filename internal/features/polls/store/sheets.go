@@ -148,7 +148,7 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
 	}
 	c.Signed = cmp.Or(doc.Signed, c.Signed)
-	c.Files = union(doc.Files, c.Files)
+	c.Files = record.AppendOnce(slices.Clone(doc.Files), c.Files...)
 	v, err := p.checkBallot(c, p.row.checkEntryWindow(p.at, doc.WasEntered()))
 	if err != nil {
 		return nil, err
@@ -214,17 +214,6 @@ func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 		doc.Received = p.at
 	}
 	return nil
-}
-
-// union returns a copy of list, followed by the elements of more that it lacks.
-func union(list, more []string) []string {
-	list = slices.Clone(list)
-	for _, name := range more {
-		if !slices.Contains(list, name) {
-			list = append(list, name)
-		}
-	}
-	return list
 }
 
 // readSheet reads a voter's sheet, or returns an empty one.

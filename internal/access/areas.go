@@ -86,11 +86,8 @@ func InArea(u record.Unit, area string) bool { return u.Path != "" && strings.Ha
 
 // DistrictOf returns the code of a unit's district. A district belongs to itself; an unknown unit to none.
 func DistrictOf(code string, units map[string]record.Unit) string {
-	u, ok := units[code]
-	switch {
-	case !ok:
-		return ""
-	case u.Level == procedure.District:
+	u := units[code]
+	if u.Level == procedure.District {
 		return u.Code
 	}
 	return u.District

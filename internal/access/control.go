@@ -43,21 +43,16 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 			follow(c.By, c.At, chain)
 		}
 	}
-	follow(act.User, dir.actTime(act), nil)
+	if act.At.IsZero() {
+		act.At = dir.Clock.Now()
+	}
+	follow(act.User, act.At, nil)
 	return found
 }
 
 // IsTrusted reports whether a control is ignored in an area, because its account belongs to one of the area's first officers.
 func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
-}
-
-// actTime returns the time of an act, or the current time if the act has none.
-func (dir *Directory) actTime(act record.Act) time.Time {
-	if act.At.IsZero() {
-		return dir.Clock.Now()
-	}
-	return act.At
 }
 
 // SharedWith reports whether one person could have used both accounts, and through which controls.

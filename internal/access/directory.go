@@ -140,10 +140,7 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	if err != nil {
 		return nil, err
 	}
-	units = make(map[string]record.Unit, len(list))
-	for _, u := range list {
-		units[u.Code] = u
-	}
+	units = record.TreeOf(list)
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
 	dir.cache.units, dir.cache.unitsAt = units, now

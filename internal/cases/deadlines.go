@@ -151,13 +151,11 @@ func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provi
 	case err != nil:
 		last = calendar.DateOf(due.Add(-1))
 	case due == nil:
-		end := last.End()
-		due = &end
+		due = new(last.End())
 	}
 	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || unit == calendar.Workday && !cal.Loaded(last.Year),
 		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
-	l := timeLeftAt(d, cal, s.Clock.Now())
-	return &l
+	return new(timeLeftAt(d, cal, s.Clock.Now()))
 }
 
 // timeLeftAt returns the time remaining to a deadline, in calendar days if only days off remain: a Sunday deadline is not due on Friday.
@@ -174,8 +172,7 @@ func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	if l == nil {
 		return nil
 	}
-	said := procedure.FormatTimeLeft(*l, card)
-	return &said
+	return new(procedure.FormatTimeLeft(*l, card))
 }
 
 // TaskLeft returns the time remaining to a task's deadline.

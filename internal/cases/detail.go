@@ -232,8 +232,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if len(hidden) > 0 {
 		found.Head = ""
 	}
-	v := VerificationOf(found)
-	return &v, nil
+	return new(VerificationOf(found)), nil
 }
 
 // describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.

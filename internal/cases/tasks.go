@@ -119,11 +119,10 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 	if last == nil || last.Opinion == "" || last.Sign != procedure.Single && last.Sign != procedure.Any { // of several who answered together none speaks for all
 		return nil
 	}
-	i := slices.IndexFunc(last.Options, func(o procedure.Option) bool { return o.Answer == last.Answer })
-	if i < 0 {
+	o, known := procedure.Stage{Options: last.Options}.Option(last.Answer)
+	if !known {
 		return nil
 	}
-	o := last.Options[i]
 	// An answer of a definition does not name a stage that has a condition.
 	leads := slices.Contains(o.Then, t.Stage) || m.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {

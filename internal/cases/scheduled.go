@@ -94,15 +94,23 @@ func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, ever
 
 // scheduledUnits returns the units in use for which a schedule files, whether or not the post is held there: a vacancy then shows as an
 // incident of the case.
-func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units record.Tree) (codes []string) {
+func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]record.Unit) (codes []string) {
 	for code, u := range units {
-		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return units.Successor(n.Code) == code })
+		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return finalSuccessor(units, n.Code) == code })
 		if u.District == p.District && u.Level == p.Initiator.Level() && !u.Disabled && u.MergedInto == "" && (named || len(s.Units) == 0) {
 			codes = append(codes, code)
 		}
 	}
 	slices.Sort(codes)
 	return codes
+}
+
+// finalSuccessor follows a unit's merges, and returns the code of the unit that remains.
+func finalSuccessor(units map[string]record.Unit, code string) string {
+	for units[code].MergedInto != "" {
+		code = units[code].MergedInto
+	}
+	return code
 }
 
 // fileForUnit stores and starts the case of one unit, unless that has been done.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongzhi/internal/record"
 )
 
 // Urgency is why a line is in a message.

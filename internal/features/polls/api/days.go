@@ -65,7 +65,7 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 }
 
 // ChooseDays sets the voting days that the notice is going to name.
-func (h *Handlers) ChooseDays(ctx context.Context, in *pollInput[DaysInput]) (*rest.Done, error) {
+func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err

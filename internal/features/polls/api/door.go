@@ -121,7 +121,7 @@ func (h *Handlers) holdsPost(u record.User, match func(record.Post) bool) bool {
 
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
 // witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
-func (h *Handlers) CastAtDoor(ctx context.Context, in *pollInput[DoorInput]) (*rest.Reply[DoorResult], error) {
+func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput]) (*rest.Reply[DoorResult], error) {
 	m, err := h.loadForDoor(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -196,7 +196,7 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 }
 
 // NameCanvassers replaces the people who may take ballots at the door, and notifies each of them once.
-func (h *Handlers) NameCanvassers(ctx context.Context, in *pollInput[CanvassersInput]) (*rest.Done, error) {
+func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -64,7 +64,7 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 
 // EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person
 // enters the same.
-func (h *Handlers) EnterSheet(ctx context.Context, in *pollInput[SheetInput]) (*rest.Reply[SheetResult], error) {
+func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
 	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) 
 }
 
 // SetAside records that a paper ballot does not count, and why.
-func (h *Handlers) SetAside(ctx context.Context, in *pollInput[AsideInput]) (*rest.Reply[ballot.Sheet], error) {
+func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) (*rest.Reply[ballot.Sheet], error) {
 	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -114,7 +114,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *pollInput[AsideInput]) (*re
 }
 
 // MarkSigned records that a voter signed for the receipt of a ballot paper.
-func (h *Handlers) MarkSigned(ctx context.Context, in *pollInput[SignedInput]) (*rest.Done, error) {
+func (h *Handlers) MarkSigned(ctx context.Context, in *rest.CaseBody[SignedInput]) (*rest.Done, error) {
 	if _, err := h.loadForBallotEntry(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (h *Handlers) MarkSigned(ctx context.Context, in *pollInput[SignedInput]) (
 
 // SaveCertified stores the result of an official platform (double entry). It is not counted until a second person has
 // entered the same from the certificate.
-func (h *Handlers) SaveCertified(ctx context.Context, in *pollInput[CertifiedInput]) (*rest.Reply[ballot.Certified], error) {
+func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[CertifiedInput]) (*rest.Reply[ballot.Certified], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -27,7 +27,7 @@ func (h *Handlers) loadGaps(ctx context.Context, p ballot.Poll) ([]GapView, erro
 }
 
 // Resume accepts the gap in a held vote's ledger, so that the vote takes ballots again.
-func (h *Handlers) Resume(ctx context.Context, in *pollInput[ResumeInput]) (*rest.None, error) {
+func (h *Handlers) Resume(ctx context.Context, in *rest.CaseBody[ResumeInput]) (*rest.None, error) {
 	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err

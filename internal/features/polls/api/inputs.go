@@ -16,12 +16,6 @@ type PollPath struct {
 	Number string `path:"number" maxLength:"40"`
 }
 
-// pollInput is a request to a poll with a body.
-type pollInput[B any] struct {
-	PollPath
-	Body B
-}
-
 type rollLinesInput struct {
 	PollPath
 	rest.Paging

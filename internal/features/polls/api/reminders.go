@@ -15,7 +15,7 @@ import (
 
 // Remind returns how many have not voted and where to print their letters, and notifies the posts that serve the
 // buildings. It reads totals, not voters.
-func (h *Handlers) Remind(ctx context.Context, in *pollInput[ReminderInput]) (*rest.Reply[Reminder], error) {
+func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput]) (*rest.Reply[Reminder], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err

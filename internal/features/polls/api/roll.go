@@ -257,7 +257,7 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 
 // Object records an objection to the roll or the result that was made at the counter or in writing. The organiser enters it, as
 // residents have no account.
-func (h *Handlers) Object(ctx context.Context, in *pollInput[ObjectionInput]) (*rest.Reply[ballot.Objection], error) {
+func (h *Handlers) Object(ctx context.Context, in *rest.CaseBody[ObjectionInput]) (*rest.Reply[ballot.Objection], error) {
 	if _, err := h.loadAsOrganiser(ctx, in.Number); err != nil {
 		return nil, err
 	}

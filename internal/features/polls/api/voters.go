@@ -85,7 +85,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 }
 
 // Letters returns a page of letters with voting codes to print, and records who took them.
-func (h *Handlers) Letters(ctx context.Context, in *pollInput[LettersInput]) (*rest.Reply[Letters], error) {
+func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput]) (*rest.Reply[Letters], error) {
 	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -66,11 +66,7 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 		if tables, err = sortByForeignKeys(ctx, tx, tables); err != nil {
 			return err
 		}
-		names := make([]string, len(tables))
-		for i, t := range tables {
-			names[i] = quoteName(t.name)
-		}
-		all := strings.Join(names, ", ")
+		all := strings.Join(Map(tables, func(t table) string { return quoteName(t.name) }), ", ")
 		if _, err := tx.Exec(ctx, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all); err != nil {
 			return err
 		}

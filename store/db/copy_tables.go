@@ -62,11 +62,7 @@ type table struct {
 func quoteName(name string) string { return pgx.Identifier{name}.Sanitize() }
 
 func (t table) selectAll() string {
-	names := make([]string, len(t.columns))
-	for i, c := range t.columns {
-		names[i] = quoteName(c)
-	}
-	return "SELECT " + strings.Join(names, ", ") + " FROM " + quoteName(t.name)
+	return "SELECT " + strings.Join(Map(t.columns, quoteName), ", ") + " FROM " + quoteName(t.name)
 }
 
 // listTables returns the tables of a SQLite database by name, without SQLite's and goose's own and the full-text index.

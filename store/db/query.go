@@ -97,6 +97,15 @@ func One[R any](q *gorm.DB, what string, missing error) (R, error) {
 	return row, err
 }
 
+// Get is One with the row converted.
+func Get[R, V any](q *gorm.DB, what string, missing error, convert func(R) (V, error)) (v V, _ error) {
+	row, err := One[R](q, what, missing)
+	if err != nil {
+		return v, err
+	}
+	return convert(row)
+}
+
 // List returns the rows of a query, converted. what names them in an error.
 func List[R, V any](q *gorm.DB, what string, convert func(R) (V, error)) ([]V, error) {
 	var rows []R

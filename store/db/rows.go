@@ -9,6 +9,25 @@ import (
 	"gorm.io/gorm/clause"
 )
 
+// Map returns the result of one for each element of a list.
+func Map[R, V any](list []R, one func(R) V) []V {
+	values := make([]V, len(list))
+	for i, r := range list {
+		values[i] = one(r)
+	}
+	return values
+}
+
+// Index returns a map with the key and the value that entry returns for each element of a list.
+func Index[R any, K comparable, V any](list []R, entry func(R) (K, V)) map[K]V {
+	index := make(map[K]V, len(list))
+	for _, r := range list {
+		key, value := entry(r)
+		index[key] = value
+	}
+	return index
+}
+
 // Convert maps rows to values, and stops at the first error.
 func Convert[R, V any](rows []R, one func(R) (V, error)) ([]V, error) {
 	list := make([]V, 0, len(rows))
@@ -41,14 +60,10 @@ func Decode[V any](body string) (V, error) {
 }
 
 func clauseColumns(names []string) []clause.Column {
-	list := make([]clause.Column, len(names))
-	for i, name := range names {
-		list[i] = clause.Column{Name: name}
-	}
-	return list
+	return Map(names, func(name string) clause.Column { return clause.Column{Name: name} })
 }
 
-// Once makes the following Create skip a row whose key exists.
+// Once makes the following Create skip a row whose key exists. Without columns, any unique key counts.
 func Once(tx *gorm.DB, key ...string) *gorm.DB {
 	return tx.Clauses(clause.OnConflict{Columns: clauseColumns(key), DoNothing: true})
 }

@@ -34,10 +34,7 @@ const maxTuples = 64
 // Insert writes rows with a statement that has one question mark, behind VALUES.
 func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error {
 	for piece := range Pieces(rows) {
-		list := make(Tuples, len(piece))
-		for i, row := range piece {
-			list[i] = values(row)
-		}
+		list := Tuples(Map(piece, values))
 		if err := c.Add(text, list); err != nil {
 			return err
 		}

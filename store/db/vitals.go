@@ -3,7 +3,6 @@ package db
 import (
 	"context"
 	"database/sql"
-	"fmt"
 )
 
 // Pools returns the connection pools by purpose.
@@ -57,8 +56,5 @@ func (d *DB) Vitals(ctx context.Context) (Vitals, error) {
 		err = d.Read(ctx).Raw("SELECT sqlite_version(), page_count * page_size FROM pragma_page_count(), pragma_page_size()").Row().
 			Scan(&v.Version, &v.Size)
 	}
-	if err != nil {
-		return v, fmt.Errorf("ask the database how it is: %w", err)
-	}
-	return v, nil
+	return v, Wrap(err, "ask the database how it is")
 }

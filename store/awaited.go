@@ -138,10 +138,7 @@ type stagedTask struct {
 
 // requiredTasks returns the tasks that block their cases, with their stages. It leaves out optional ones and those of service accounts.
 func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stagedTask, error) {
-	tasks := make([]record.Task, len(filed))
-	for i, t := range filed {
-		tasks[i] = t.Task
-	}
+	tasks := db.Map(filed, func(t filedTask) record.Task { return t.Task })
 	if err := l.readCasesOf(ctx, tasks); err != nil {
 		return nil, err
 	}
@@ -225,10 +222,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	numbers := make([]string, len(clocks))
-	for i, k := range clocks {
-		numbers[i] = k.kase.Number
-	}
+	numbers := db.Map(clocks, func(k withCase[record.Deadline]) string { return k.kase.Number })
 	if err := l.readCases(ctx, numbers, nil); err != nil {
 		return err
 	}

@@ -140,8 +140,5 @@ func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record
 		return err
 	}, `SELECT deadlines.body, cases.body FROM cases JOIN deadlines ON deadlines.case_number = cases.number
 		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND `+c.sql+` ORDER BY cases.number, deadlines.seq`, c.args)
-	if err != nil {
-		return nil, fmt.Errorf("read running deadlines: %w", err)
-	}
-	return list, nil
+	return list, db.Wrap(err, "read running deadlines")
 }

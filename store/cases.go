@@ -104,10 +104,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 
 // decodeCases decodes rows for display: with the names of procedures and units, and without optional tasks.
 func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
-	units := make([]string, 0, len(rows))
-	for _, row := range rows {
-		units = append(units, row.Unit)
-	}
+	units := db.Map(rows, func(row caseRow) string { return row.Unit })
 	names, err := UnitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
@@ -170,20 +167,14 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
-	kind, err := r.readKindName(ctx, number)
+	kinds, err := r.readKinds(ctx, []string{number})
 	if err != nil {
 		return nil, err
 	}
 	for i := range list {
-		list[i].KindName = kind
+		list[i].KindName = r.kindName(kinds[number])
 	}
 	return list, r.fillLaterReads(ctx, list)
-}
-
-func (r *Reader) readKindName(ctx context.Context, number string) (string, error) {
-	var kind procedure.Kind
-	err := r.db.Read(ctx).Table(casesTable).Select("kind").Where("number = ?", number).Scan(&kind).Error
-	return r.kindName(kind), err
 }
 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
@@ -208,7 +199,7 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
-	list, err := decodeEvents(rows)
+	list, err := db.Convert(rows, eventRow.event)
 	if err != nil {
 		return nil, err
 	}

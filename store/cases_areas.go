@@ -38,10 +38,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
 	}
-	codes := make([]string, 0, len(holders))
-	for _, h := range holders {
-		codes = append(codes, h.Unit)
-	}
+	codes := db.Map(holders, func(h holderRow) string { return h.Unit })
 	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err

@@ -96,10 +96,7 @@ func (r *Reader) fillLaterReads(ctx context.Context, copies []record.Copy) error
 	if len(copies) == 0 {
 		return nil
 	}
-	numbers := make([]string, len(copies))
-	for i, c := range copies {
-		numbers[i] = c.Case
-	}
+	numbers := db.Map(copies, func(c record.Copy) string { return c.Case })
 	var rows []copyReadRow
 	if err := r.db.Read(ctx).Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read who has read the copies: %w", err)

@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"encoding/json"
-	"errors"
 
 	"gorm.io/gorm"
 
@@ -88,11 +87,7 @@ func (r *Reader) Drafts(ctx context.Context, user string) ([]record.Draft, error
 
 // Draft finds a user's draft; CodeDraft when there is none.
 func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, error) {
-	row, err := db.One[draftRow](r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft", db.NotFound(CodeDraft, "草稿不存在"))
-	if err != nil {
-		return record.Draft{}, err
-	}
-	return r.vault.decryptDraft(row)
+	return db.Get(r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft", db.NotFound(CodeDraft, "草稿不存在"), r.vault.decryptDraft)
 }
 
 // KeepOpinion saves the text of a refused action as a draft, replacing the task's earlier one.
@@ -104,7 +99,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	}
 	var task record.Task
 	if c.Task != "" {
-		if task, err = s.Task(ctx, all, c.Task); err != nil && !isNotFound(err) {
+		if task, err = s.Task(ctx, all, c.Task); err != nil && !procedure.IsNotFound(err) {
 			return err
 		}
 	}
@@ -113,15 +108,10 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 		return err
 	}
 	old, err := s.Draft(ctx, d.User, d.ID)
-	if err != nil && !isNotFound(err) {
+	if err != nil && !procedure.IsNotFound(err) {
 		return err
 	}
 	d.Version = old.Version
 	_, err = s.SaveDraft(ctx, d)
 	return err
-}
-
-func isNotFound(err error) bool {
-	refusal, ok := errors.AsType[*procedure.Error](err)
-	return ok && refusal.Kind == procedure.NotFound
 }

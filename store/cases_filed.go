@@ -89,7 +89,7 @@ func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.K
 
 func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (procedure.Filed, error) {
 	unit, err := r.Unit(ctx, c.Filing.Initiator.Unit)
-	if err != nil && !isNotFound(err) {
+	if err != nil && !procedure.IsNotFound(err) {
 		return procedure.Filed{}, err
 	}
 	form, err := r.CaseForm(ctx, c.Case)

@@ -312,9 +312,5 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.sql, c.args...).Pluck("number", &found).Error; err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}
-	seen := make(map[string]bool, len(found))
-	for _, number := range found {
-		seen[number] = true
-	}
-	return seen, nil
+	return db.Index(found, func(number string) (string, bool) { return number, true }), nil
 }

@@ -107,10 +107,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		b.Title, b.Since = d.Title, d.Deadline.Anchor
 		return b, err
 	}
-	first := make([]string, len(names))
-	for i, name := range names {
-		first[i] = stageKey(name, 1)
-	}
+	first := db.Map(names, func(name string) string { return stageKey(name, 1) })
 	const of = ` AS begun JOIN cases ON cases.number = begun.case_number LEFT JOIN units ON units.code = cases.unit
 		WHERE cases.open = TRUE AND cases.kind = ? AND begun.id IN ?`
 	const columns = `SELECT begun.id, begun.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM `

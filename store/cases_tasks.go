@@ -16,11 +16,7 @@ import (
 // Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	c := visibleTo(s, tasksTable, "case_number")
-	row, err := db.One[taskRow](r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"))
-	if err != nil {
-		return record.Task{}, err
-	}
-	return r.decodeTask(row.Body)
+	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
@@ -30,10 +26,12 @@ func (r *Reader) decodeTask(body string) (record.Task, error) {
 	return t, err
 }
 
+func (r *Reader) decodeTaskRow(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) }
+
 // CaseTasks returns all tasks of a case, in the order they were opened.
 func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("opened_seq")
-	return db.List(q, "the tasks of the case", func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) })
+	return db.List(q, "the tasks of the case", r.decodeTaskRow)
 }
 
 // taskOrders are the orders of the boxes; the empty box holds every task that the scope sees.
@@ -100,7 +98,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 		return page, fmt.Errorf("read tasks: %w", err)
 	}
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(t taskRow) (int64, string) { return o.key(t), t.ID })
-	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) }); err != nil {
+	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
 	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
@@ -108,10 +106,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.
 func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error {
-	numbers := make([]string, len(tasks))
-	for i, t := range tasks {
-		numbers[i] = t.Case
-	}
+	numbers := db.Map(tasks, func(t record.Task) string { return t.Case })
 	var rows []struct {
 		Number, Name, Former string
 		Open                 bool
@@ -179,9 +174,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	if f.Case != "" {
 		q = q.Where("case_number = ?", f.Case)
 	}
-	if f.Text != "" {
-		q = Containing(q, "search", f.Text)
-	}
+	q = Containing(q, "search", f.Text)
 	if f.Kind != "" {
 		q = q.Where("EXISTS (SELECT 1 FROM cases WHERE number = case_number AND kind = ?)", string(f.Kind))
 	}
@@ -219,10 +212,7 @@ func (r *Reader) Copies(
 		return page, fmt.Errorf("read copies: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(c copyRow) (int64, string) { return c.At, c.ID })
-	numbers := make([]string, len(rows))
-	for i, c := range rows {
-		numbers[i] = c.CaseNumber
-	}
+	numbers := db.Map(rows, func(c copyRow) string { return c.CaseNumber })
 	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return page, err
@@ -248,11 +238,7 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 	if err != nil {
 		return nil, fmt.Errorf("read kinds: %w", err)
 	}
-	kinds := make(map[string]procedure.Kind, len(rows))
-	for _, row := range rows {
-		kinds[row.Number] = procedure.Kind(row.Kind)
-	}
-	return kinds, nil
+	return db.Index(rows, func(row caseRow) (string, procedure.Kind) { return row.Number, procedure.Kind(row.Kind) }), nil
 }
 
 // NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time.

@@ -136,10 +136,7 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil
 	}
-	numbers := make([]string, len(forms))
-	for i, f := range forms {
-		numbers[i] = f.kase.Number
-	}
+	numbers := db.Map(forms, func(f searchForm) string { return f.kase.Number })
 	var filings []filingRow
 	if err := tx.Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
 		return fmt.Errorf("read the forms to index: %w", err)

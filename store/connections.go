@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
@@ -65,7 +64,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 	}
 	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
 		if c.Revision == 0 {
-			return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+			return db.Once(tx).Create(&row)
 		}
 		return tx.Model(&row).Where("revision = ?", c.Revision).Select("account", "disabled", "revision", "endpoint").Updates(&row)
 	})

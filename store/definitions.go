@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -85,7 +84,7 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 		var written *gorm.DB
 		switch {
 		case d.Revision == 0:
-			written = tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+			written = db.Once(tx).Create(&row)
 		case d.Draft == nil && d.Version == 0:
 			written = tx.Where("revision = ?", d.Revision).Delete(&row)
 		default:

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
@@ -48,7 +47,7 @@ func (r *Reader) DocumentTemplateFile(ctx context.Context, t document.TemplateVe
 func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVersion, content []byte, entry record.AuditEntry) error {
 	row := documentTemplateRow{District: t.District, Kind: t.Kind, Version: t.Version, Name: t.Name, ByName: t.By, At: db.Micros(t.At), Content: content}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		made := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+		made := db.Once(tx).Create(&row)
 		moved := db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
 		if err := db.RequireChange(made, "store the template "+t.Kind+" of "+t.District, moved); err != nil {
 			return err

@@ -55,11 +55,7 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 		return nil, fmt.Errorf("read cases by number: %w", err)
 	}
 	list, err := r.decodeCases(ctx, rows)
-	cases := make(map[string]record.Case, len(list))
-	for _, c := range list {
-		cases[c.Number] = c
-	}
-	return cases, err
+	return db.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 
 // Vault returns the vault that encrypts single values. It is nil before Unlock.

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -135,7 +134,7 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 		var writer []string // locked, so that requests at the same moment count each other
 		var today, waiting int64
 		err := errors.Join(
-			tx.Table("users").Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", f.User).Pluck("id", &writer).Error,
+			db.ForUpdate(tx).Table("users").Where("id = ?", f.User).Pluck("id", &writer).Error,
 			tx.Model(&feedbackRow{}).Where("user_id = ? AND at > ?", f.User, db.Micros(f.At.Add(-24*time.Hour))).Count(&today).Error,
 			tx.Model(&feedbackRow{}).Where("user_id = ? AND desk = ? AND closed_at = 0", f.User, string(f.Desk)).Count(&waiting).Error)
 		switch {

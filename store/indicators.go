@@ -165,10 +165,7 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 		return items, err
 	}
 	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
-	tasks := make(map[string]record.Task, len(list))
-	for _, t := range list {
-		tasks[t.ID] = t
-	}
+	tasks := db.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
 		t := tasks[id]
 		note := cmp.Or(items[i].Note, t.Label)

@@ -88,9 +88,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		c := inDistrict("district", f.District)
 		q = q.Where("(district = ? OR version = '' AND "+c.sql+")", append([]any{f.District}, c.args...)...) // of lists only its own
 	}
-	if f.Text != "" {
-		q = Containing(q, "search", f.Text)
-	}
+	q = Containing(q, "search", f.Text)
 	if f.Open && f.Today == "" {
 		return page, db.Invalid(CodeFilter, "只看仍有效的公告时须写明日期")
 	}

@@ -51,30 +51,19 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 // outbox collects the messages of events while they are folded, so that each describes the state after its event. A rebuild has no
 // outbox and sends nothing again.
 type outbox struct {
-	rows      []outboxRow
-	procedure func(caseDoc) (*procedure.Procedure, error) // nil if it is unknown
-	cases     func(numbers []string) ([]caseDoc, error)
-	state     func(*fold, procedure.Event) (notify.CaseState, error)
-}
-
-func (r *Reader) newOutbox(tx *gorm.DB) outbox {
-	return outbox{procedure: func(c caseDoc) (*procedure.Procedure, error) {
-		return r.procedureOf(tx, c)
-	}, cases: func(numbers []string) ([]caseDoc, error) {
-		return readCaseDocs(tx, numbers)
-	}, state: func(f *fold, e procedure.Event) (notify.CaseState, error) {
-		return r.caseState(tx, f, e)
-	}}
+	rows   []outboxRow
+	reader *Reader
+	tx     *gorm.DB
 }
 
 func (o *outbox) isFiledByResidents(c caseDoc) (bool, error) {
-	p, err := o.procedure(c)
+	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
 
 // markOptional marks the message about a new task if the task's stage is optional.
 func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
-	p, err := o.procedure(c)
+	p, err := o.reader.procedureOf(o.tx, c)
 	if err != nil || p == nil {
 		return err
 	}
@@ -122,7 +111,7 @@ func (o *outbox) addNews(f *fold, e procedure.Event) error {
 	if !notify.MayBeNews(e.Type) {
 		return nil
 	}
-	state, err := o.state(f, e)
+	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
 		return err
 	}
@@ -191,7 +180,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 // addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
 func (o *outbox) addForJoinedCases(m notify.Message, numbers []string) error {
 	for seen := []string{m.Case}; len(numbers) > 0; {
-		joined, err := o.cases(numbers)
+		joined, err := readCaseDocs(o.tx, numbers)
 		if err != nil {
 			return err
 		}

@@ -93,14 +93,11 @@ func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing)
 
 // findPrivateKey returns the row of a case's key without decrypting it, or nil if the case has none.
 func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
-	var rows []privateKeyRow
-	if err := tx.Where("case_number = ?", number).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the key of the private fields: %w", err)
+	row, found, err := db.Optional[privateKeyRow](tx.Where("case_number = ?", number), "the key of the private fields")
+	if !found {
+		return nil, err
 	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return &rows[0], nil
+	return &row, nil
 }
 
 // loadPrivateKey returns the decrypted key of a case, or nil if the case has no private fields.

@@ -89,10 +89,7 @@ func batchSpanOptions(batch []*pendingAppend) []trace.SpanStartOption {
 // appendBatch appends events to the logs of several cases, each at most once, in one transaction.
 func (s *Store) appendBatch(ctx context.Context, batch []*pendingAppend) error {
 	slices.SortFunc(batch, func(a, b *pendingAppend) int { return strings.Compare(a.number, b.number) })
-	numbers := make([]string, len(batch))
-	for i, a := range batch {
-		numbers[i] = a.number
-	}
+	numbers := db.Map(batch, func(a *pendingAppend) string { return a.number })
 	return s.db.SerialScript(ctx, func(c *db.Script) error {
 		tx := c.TX
 		chains, err := s.lockChains(tx, numbers)
@@ -250,7 +247,7 @@ func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 		return err
 	}
 	var w rowset
-	told := s.newOutbox(c.TX)
+	told := outbox{reader: s.reads, tx: c.TX}
 	var forms []searchForm
 	var closed []string
 	counts := countDeltas{}

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -11,12 +10,6 @@ import (
 
 // DoubtedAnswers returns the task and the warnings of each answer in a case that was accepted despite a doubt of its check, oldest first.
 func (r *Reader) DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error) {
-	var bodies []string
-	err := r.db.Read(ctx).Raw(`SELECT c.body FROM events AS e JOIN commands AS c ON c.id = e.command
-		WHERE e.case_number = ? AND e.type = ? AND c.body LIKE ? ORDER BY e.seq`, number, string(procedure.TaskAnswered), `%"doubt":true%`).
-		Scan(&bodies).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the doubts of the case: %w", err)
-	}
-	return db.Convert(bodies, db.Decode[record.DoubtedAnswer])
+	return db.Gather(r.db.Read(ctx), "the doubts of the case", db.ScanBody[record.DoubtedAnswer], `SELECT c.body FROM events AS e JOIN commands AS c ON c.id = e.command
+		WHERE e.case_number = ? AND e.type = ? AND c.body LIKE ? ORDER BY e.seq`, number, string(procedure.TaskAnswered), `%"doubt":true%`)
 }

@@ -87,7 +87,3 @@ func (r eventRow) event() (procedure.Event, error) {
 	}
 	return e, nil
 }
-
-func decodeEvents(rows []eventRow) ([]procedure.Event, error) {
-	return db.Convert(rows, eventRow.event)
-}

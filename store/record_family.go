@@ -74,15 +74,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 
 // readReapplications returns the cases that follow a closed one (再次申请, 重办).
 func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
-	var numbers []string
-	if err := r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number").Pluck("case_number", &numbers).Error; err != nil {
-		return nil, fmt.Errorf("read the later cases: %w", err)
-	}
-	list := make([]childCase, len(numbers))
-	for i, n := range numbers {
-		list[i].Number = n
-	}
-	return list, nil
+	numbers, err := db.Column[string](r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"), "case_number", "the later cases")
+	return db.Map(numbers, func(n string) childCase { return childCase{Number: n} }), err
 }
 
 // ChildrenEndingWith lists the cases that end with a case when it ends early.

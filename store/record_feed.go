@@ -88,10 +88,8 @@ func (s *Store) LastChange(ctx context.Context) (int64, error) {
 		return 0, err
 	}
 	var last int64
-	if err := s.db.Read(ctx).Raw("SELECT last FROM feed WHERE id = 1").Row().Scan(&last); err != nil {
-		return 0, fmt.Errorf("read the feed: %w", err)
-	}
-	return last, nil
+	err := s.db.Read(ctx).Raw("SELECT last FROM feed WHERE id = 1").Row().Scan(&last)
+	return last, db.Wrap(err, "read the feed")
 }
 
 // VisibleChanges returns, oldest first, the changes of some types that a scope sees, with ids in (after, upTo]. number may name one case.

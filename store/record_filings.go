@@ -44,11 +44,7 @@ func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 	if err := tx.Select("case_number", "uid").Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the random ids of cases: %w", err)
 	}
-	uids := make(map[string]string, len(rows))
-	for _, row := range rows {
-		uids[row.CaseNumber] = row.UID
-	}
-	return uids, nil
+	return db.Index(rows, func(row filingRow) (string, string) { return row.CaseNumber, row.UID }), nil
 }
 
 // CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is stored as it was
@@ -100,7 +96,7 @@ func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 		return nil
 	}
 	c, err := r.Command(ctx, id)
-	if isNotFound(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
+	if procedure.IsNotFound(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
 		return nil
 	}
 	if err != nil {

@@ -93,8 +93,8 @@ var handlers = map[procedure.EventType]handler{
 	procedure.TaskReminded:   withPayload(foldTaskReminded),
 	procedure.TaskUrged:      withPayload(foldTaskUrged),
 	procedure.TaskMoved:      withPayload(foldTaskMoved),
-	procedure.TaskBlocked:    withPayload(foldTaskBlocked),
-	procedure.TaskUnblocked:  withPayload(foldTaskUnblocked),
+	procedure.TaskBlocked:    withPayload(foldTaskState(record.TaskBlocked)),
+	procedure.TaskUnblocked:  withPayload(foldTaskState(record.TaskOpen)),
 	procedure.TaskRedated:    withPayload(foldTaskRedated),
 	procedure.TaskAnswered:   withPayload(foldTaskAnswered),
 	procedure.TaskReopened:   withPayload(foldTaskReopened),
@@ -159,10 +159,7 @@ func (f *fold) summarize() error {
 		}
 	}
 	slices.SortFunc(open, func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) })
-	inOrder := make([]record.Task, len(open))
-	for i, it := range open {
-		inOrder[i] = it.value.Task
-	}
+	inOrder := db.Map(open, func(it *item[taskDoc]) record.Task { return it.value.Task })
 	summarizeTasks(&c.Case, inOrder)
 	if len(open) == 0 || c.Paused || c.NextDue != nil {
 		return nil

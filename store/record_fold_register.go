@@ -158,10 +158,7 @@ func (e registerEntryRow) rowID() string {
 
 // saveEntries writes entries under the district in which their unit lies today, and those of a merged unit under its successor.
 func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
-	codes := make([]string, len(entries))
-	for i, e := range entries {
-		codes[i] = e.Unit
-	}
+	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
 	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err

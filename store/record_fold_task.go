@@ -176,22 +176,16 @@ func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	return nil
 }
 
-func foldTaskBlocked(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.editTask(e, p.Task)
-	if err != nil {
-		return err
+// foldTaskState returns the handler that blocks a task, or opens it again.
+func foldTaskState(state record.TaskState) func(f *fold, e procedure.Event, p procedure.Tasked) error {
+	return func(f *fold, e procedure.Event, p procedure.Tasked) error {
+		t, err := f.editTask(e, p.Task)
+		if err != nil {
+			return err
+		}
+		t.State = state
+		return nil
 	}
-	t.State = record.TaskBlocked
-	return nil
-}
-
-func foldTaskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.editTask(e, p.Task)
-	if err != nil {
-		return err
-	}
-	t.State = record.TaskOpen
-	return nil
 }
 
 func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {

@@ -60,12 +60,8 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 // events and not the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
-		var known []chainRow
-		if err := c.TX.Where("case_number = ? AND head > 0", number).Find(&known).Error; err != nil {
-			return fmt.Errorf("read the record: %w", err)
-		}
-		if len(known) == 0 {
-			return errNoCase(number)
+		if _, err := db.One[chainRow](c.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number)); err != nil {
+			return err
 		}
 		if _, err := s.lockChains(c.TX, []string{number}); err != nil {
 			return err

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -148,12 +147,9 @@ func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil
 	}
-	err := db.ForUpdate(tx).Where("case_number = ?", f.Follows).Take(&filingRow{}).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows)
-	}
+	_, err := db.One[filingRow](db.ForUpdate(tx).Where("case_number = ?", f.Follows), "the filing", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows))
 	if err != nil {
-		return fmt.Errorf("lock the filing: %w", err)
+		return err
 	}
 	n, err := countReapplications(tx, f.Follows)
 	if err != nil {

@@ -138,10 +138,7 @@ func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.Regi
 		return page, fmt.Errorf("read the register: %w", err)
 	}
 	found, page.Next = db.Cut(order, found, limit, func(e registerEntryRow) (int64, string) { return e.At, e.RowID })
-	ids := make([]string, len(found))
-	for i, e := range found {
-		ids[i] = e.RowID
-	}
+	ids := db.Map(found, func(e registerEntryRow) string { return e.RowID })
 	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
@@ -229,11 +226,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 // readCaseMap returns the cases of a query on their table, by number.
 func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 	list, err := db.Bodies[record.Case](q, "the cases")
-	cases := make(map[string]record.Case, len(list))
-	for _, c := range list {
-		cases[c.Number] = c
-	}
-	return cases, err
+	return db.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 
 const maxSuggestedNames = 10

@@ -51,10 +51,7 @@ func (r *Reader) SpellSums(
 			return err
 		}, text+c.sql+sumSpells, args)
 	})
-	if err != nil {
-		return nil, fmt.Errorf("read how long things took: %w", err)
-	}
-	return sums, nil
+	return sums, db.Wrap(err, "read how long things took")
 }
 
 // SpellCases counts the cases in which SpellSums found an answered task, by procedure.
@@ -74,10 +71,7 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 		}, "SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+c.sql+" GROUP BY kind",
 			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.args...))
 	})
-	if err != nil {
-		return nil, fmt.Errorf("count the cases of a period: %w", err)
-	}
-	return counts, nil
+	return counts, db.Wrap(err, "count the cases of a period")
 }
 
 // The parts of the query of SpellSums. days are NULL for what began before the working days are numbered.
@@ -122,10 +116,7 @@ func newWorkdays(cal *calendar.Calendar, first, last calendar.Date) workdays {
 }
 
 func (w workdays) postgresArray() string {
-	texts := make([]string, len(w.n))
-	for i, n := range w.n {
-		texts[i] = strconv.FormatInt(n, 10)
-	}
+	texts := db.Map(w.n, func(n int64) string { return strconv.FormatInt(n, 10) })
 	return "{" + strings.Join(texts, ",") + "}"
 }
 

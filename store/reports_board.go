@@ -57,10 +57,7 @@ func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilte
 				count(*) AS count, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red
 			FROM tasks WHERE open AND `+c.sql+` GROUP BY 1, 2 ORDER BY 1, 2`, args...).Scan(&cells).Error
 	})
-	if err != nil {
-		return nil, fmt.Errorf("count what falls due: %w", err)
-	}
-	return cells, nil
+	return cells, db.Wrap(err, "count what falls due")
 }
 
 // DueTasks lists the open tasks of a column, nearest deadline first, a page at a time.
@@ -76,19 +73,14 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	}
 	o := db.Ascending("board."+f.Column, "due", "id")
 	var rows []taskRow
-	var limit int
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		var q *gorm.DB
-		if q, limit, err = o.Page(tx.Where("open").Where(c.sql, c.args...), f.After, f.Limit); err != nil {
-			return err
-		}
-		return q.Find(&rows).Error
+		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.sql, c.args...), f.After, f.Limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
+		return err
 	})
 	if err != nil {
 		return page, fmt.Errorf("read what falls due: %w", err)
 	}
-	rows, page.Next = db.Cut(o, rows, limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
-	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) }); err != nil {
+	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
 	return page, r.renameHolders(ctx, page.Items)

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
@@ -20,14 +19,14 @@ func (residentCodeRow) TableName() string { return "resident_codes" }
 
 // SaveResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
 func (s *Store) SaveResidentCode(ctx context.Context, digest, command string, notice int) error {
-	result := s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice})
+	result := db.Once(s.db.Write(ctx)).Create(&residentCodeRow{digest, command, notice})
 	return db.ErrorOf(result, "keep the code of a resident")
 }
 
 // ReplaceResidentCode makes a code the only one of its filing, and writes the audit entry. It is idempotent.
 func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string, notice int, entry record.AuditEntry) error {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		kept := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice})
+		kept := db.Once(tx).Create(&residentCodeRow{digest, command, notice})
 		if kept.Error != nil || kept.RowsAffected == 0 {
 			return kept.Error
 		}

@@ -91,10 +91,7 @@ func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	var last int64
 	err := tx.Raw("SELECT COALESCE((SELECT max(stored) FROM commands), (SELECT max(at) FROM deeds WHERE at < ?), ?)",
 		db.Micros(now), db.Micros(now)).Scan(&last).Error
-	if err != nil {
-		return time.Time{}, fmt.Errorf("read the time of the last activity: %w", err)
-	}
-	return db.Moment(last), nil
+	return db.Moment(last), db.Wrap(err, "read the time of the last activity")
 }
 
 // countSkippedNumbers counts from the full hour, so that backups of the same hour can be restored in any order.

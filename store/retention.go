@@ -69,14 +69,11 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 			all = append(all, e)
 		}
 	}
-	var holds []holdRow
-	if err := r.db.Read(ctx).Where("roll = ?", number).Find(&holds).Error; err != nil {
-		return nil, nil, fmt.Errorf("read who holds a roll: %w", err)
+	hold, held, err := db.Optional[holdRow](r.db.Read(ctx).Where("roll = ?", number), "who holds a roll")
+	if !held {
+		return all, nil, err
 	}
-	if len(holds) == 0 {
-		return all, nil, nil
-	}
-	return all, &personal.Hold{By: holds[0].ByName, Why: holds[0].Why, At: db.Moment(holds[0].At)}, nil
+	return all, &personal.Hold{By: hold.ByName, Why: hold.Why, At: db.Moment(hold.At)}, nil
 }
 
 // HoldRoll suspends the erasure of a case's roll and private fields or, if held is false, lifts that hold. Either cancels pending

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -54,7 +53,7 @@ func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 		return err
 	}
 	row := ruleVersionRow{District: v.District, Version: v.Version, Body: body, Reason: p.Reason, ByName: p.ByName, Confirmed: p.Named, At: db.Micros(*p.Decided)}
-	made := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+	made := db.Once(tx).Create(&row)
 	return db.RequireChange(made, "store the rules of "+v.District,
 		db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出"))
 }

@@ -16,11 +16,7 @@ type Vault struct {
 
 func newVault(ring seal.Ring) *Vault {
 	const purpose = "gongzhi notify choices 1"
-	v := &Vault{lock: ring.Lock(purpose)}
-	for _, k := range ring.Keys {
-		v.keys = append(v.keys, k.For(purpose))
-	}
-	return v
+	return &Vault{lock: ring.Lock(purpose), keys: ring.For(purpose).Keys}
 }
 
 // Seal encrypts a text. owner identifies its row: moved to another row, the value cannot be decrypted.

@@ -48,9 +48,5 @@ func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]stri
 	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the answers: %w", err)
 	}
-	answers := make(map[string]string, len(rows))
-	for _, row := range rows {
-		answers[row.Question] = row.Answer
-	}
-	return answers, nil
+	return db.Index(rows, func(row tableAnswerRow) (string, string) { return row.Question, row.Answer }), nil
 }

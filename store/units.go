@@ -218,11 +218,7 @@ func readUnits(q *gorm.DB) ([]record.Unit, error) {
 
 // Unit finds a unit by its code; CodeUnit when there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
-	row, err := db.One[UnitRow](r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code))
-	if err != nil {
-		return record.Unit{}, err
-	}
-	return row.unit()
+	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code), UnitRow.unit)
 }
 
 // UnitsByCode reads some units; unknown ones are left out.

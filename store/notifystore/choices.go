@@ -53,10 +53,7 @@ func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 		choices[user] = c
 		return err
 	}, "SELECT user_id, body FROM notify_choices WHERE user_id IN ?", []any{asked})
-	if err != nil {
-		return nil, fmt.Errorf("read how people want to be told: %w", err)
-	}
-	return choices, nil
+	return choices, db.Wrap(err, "read how people want to be told")
 }
 
 // NotifyChoice returns a user's notification preferences.

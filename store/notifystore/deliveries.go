@@ -90,10 +90,7 @@ func (s *Store) hasDueDeliveries(ctx context.Context, t notify.Tick) (bool, erro
 	n := 0
 	err := db.Each(s.db.Read(ctx), func(*sql.Rows) error { n++; return nil },
 		"SELECT 1 FROM deliveries WHERE "+dueCondition+" LIMIT 1", []any{db.Micros(t.Case), db.Micros(t.Engine)})
-	if err != nil {
-		return false, fmt.Errorf("look for deliveries: %w", err)
-	}
-	return n > 0, nil
+	return n > 0, db.Wrap(err, "look for deliveries")
 }
 
 // The conditions under which a waiting delivery is not sent any more.
@@ -155,10 +152,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		if err != nil {
 			return fmt.Errorf("claim deliveries: %w", err)
 		}
-		users := make([]string, len(rows))
-		for i, r := range rows {
-			users[i] = r.UserID
-		}
+		users := db.Map(rows, func(r deliveryRow) string { return r.UserID })
 		choices, err = s.readRecipients(tx, users)
 		return err
 	})

@@ -87,10 +87,8 @@ func (s *Store) lockOutbox(tx *gorm.DB) (int64, error) {
 		text += " FOR UPDATE"
 	}
 	var last int64
-	if err := tx.Raw(text).Row().Scan(&last); err != nil {
-		return 0, fmt.Errorf("lock the outbox: %w", err)
-	}
-	return last, nil
+	err := tx.Raw(text).Row().Scan(&last)
+	return last, db.Wrap(err, "lock the outbox")
 }
 
 // pendingMessages returns the oldest fanBatch messages of the outbox that have not been fanned out.

@@ -128,10 +128,7 @@ func readRoutes(tx *gorm.DB, messages []notify.Message) (map[string]notify.Plan,
 	if err != nil || len(plans) == 0 {
 		return nil, err
 	}
-	codes := make([]string, len(messages))
-	for i, m := range messages {
-		codes[i] = m.To.Unit
-	}
+	codes := db.Map(messages, func(m notify.Message) string { return m.To.Unit })
 	var units []struct{ Code, Path string }
 	if err := tx.Table("units").Select("code, path").Where("code IN ?", codes).Scan(&units).Error; err != nil {
 		return nil, fmt.Errorf("read the units of the messages: %w", err)

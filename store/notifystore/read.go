@@ -44,10 +44,7 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 	if err != nil || only {
 		return page, err
 	}
-	ids := make([]string, len(page.Items))
-	for i, d := range page.Items {
-		ids[i] = d.ID
-	}
+	ids := db.Map(page.Items, func(d notify.Delivery) string { return d.ID })
 	var asking []string
 	if err := r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error; err != nil {
 		return page, fmt.Errorf("read which messages are unread: %w", err)
@@ -79,10 +76,7 @@ func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	var n int
 	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM deliveries WHERE user_id = ? AND channel = 'inapp' AND `+unread+`
 		LIMIT 1000) x`, user).Row().Scan(&n)
-	if err != nil {
-		return 0, fmt.Errorf("count messages: %w", err)
-	}
-	return n, nil
+	return n, db.Wrap(err, "count messages")
 }
 
 // MarkMessageRead marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
@@ -142,10 +136,8 @@ func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[stri
 // LastMessage returns the number of the newest delivery.
 func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 	var last int64
-	if err := r.db.Read(ctx).Raw("SELECT last FROM outbox_head WHERE id = 1").Row().Scan(&last); err != nil {
-		return 0, fmt.Errorf("read the newest message: %w", err)
-	}
-	return last, nil
+	err := r.db.Read(ctx).Raw("SELECT last FROM outbox_head WHERE id = 1").Row().Scan(&last)
+	return last, db.Wrap(err, "read the newest message")
 }
 
 // NotifyBacklog counts the pending and the failed deliveries.

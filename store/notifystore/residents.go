@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/db"
 )
 
 // A resident's number stays in the private fields of the case, and is erased with them. No message or delivery holds it.
@@ -82,10 +83,7 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 	digest := hex.EncodeToString(s.core.Vault().Digests("resident text " + day + " " + mobile + " " + string(k))[0])
 	err = tx.Raw(`INSERT INTO resident_texts (day, digest, n) VALUES (?, ?, 1)
 		ON CONFLICT (day, digest) DO UPDATE SET n = resident_texts.n + 1 RETURNING n - 1`, day, digest).Row().Scan(&earlier)
-	if err != nil {
-		return 0, fmt.Errorf("count the text message: %w", err)
-	}
-	return earlier, nil
+	return earlier, db.Wrap(err, "count the text message")
 }
 
 // addForResident adds the delivery of a resident's message, if the resident has left a mobile number.
@@ -102,10 +100,7 @@ func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile 
 }
 
 func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery) error {
-	messages := make([]notify.Message, len(list))
-	for i, d := range list {
-		messages[i] = d.Message
-	}
+	messages := db.Map(list, func(d notify.Delivery) notify.Message { return d.Message })
 	mobiles, err := s.residentMobiles(ctx, messages)
 	for i, d := range list {
 		if d.Kind.ForResident() {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/hex"
-	"fmt"
 	"slices"
 	"time"
 
@@ -58,10 +57,7 @@ func (r *Reader) RobotRefusal(ctx context.Context, address string) (string, erro
 	refusal := ""
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error { return rows.Scan(&refusal) },
 		"SELECT refusal FROM robots WHERE id = ?", []any{r.robotID(address)})
-	if err != nil {
-		return "", fmt.Errorf("read what a robot said: %w", err)
-	}
-	return refusal, nil
+	return refusal, db.Wrap(err, "read what a robot said")
 }
 
 // robotID identifies a robot without revealing its address.

@@ -175,18 +175,12 @@ func (s *Store) Fold(
 		if err != nil {
 			return fmt.Errorf("read the incidents: %w", err)
 		}
-		seen := map[string]int64{}
-		if last.LastOK != db.Never {
-			seen[last.Kind] = last.LastOK
-		}
+		seen := map[string]int64{last.Kind: lastOK(last)}
 		known, err := db.Convert(rows, func(r incidentRow) (ops.Incident, error) { return r.incident(seen) })
 		if err != nil {
 			return err
 		}
-		byID := make(map[string]incidentRow, len(rows))
-		for _, row := range rows {
-			byID[row.ID] = row
-		}
+		byID := db.Index(rows, func(row incidentRow) (string, incidentRow) { return row.ID, row })
 		if err := saveChanges(c, byID, f(known)); err != nil {
 			return err
 		}
@@ -265,10 +259,7 @@ func digestCases(cases []ops.Affected) string {
 	if len(cases) == 0 {
 		return ""
 	}
-	lines := make([]string, len(cases))
-	for i, a := range cases {
-		lines[i] = a.Number + "\n" + a.Task
-	}
+	lines := db.Map(cases, func(a ops.Affected) string { return a.Number + "\n" + a.Task })
 	slices.Sort(lines)
 	return db.Hash([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
 }

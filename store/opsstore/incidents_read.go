@@ -64,9 +64,7 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if f.Phrase != "" {
 		q = store.ContainingPhrase(q, "search", f.Phrase)
 	}
-	if f.Text != "" {
-		q = store.Containing(q, "search", f.Text)
-	}
+	q = store.Containing(q, "search", f.Text)
 	rows, next, err := db.ReadPage(o, q, f.After, f.Limit, func(row incidentRow) (int64, string) {
 		if f.State == ops.Resolved {
 			return row.Ended, row.ID
@@ -104,11 +102,7 @@ func (r *Reader) readLastSuccesses(ctx context.Context) (map[string]int64, error
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the runs of detectors: %w", err)
 	}
-	seen := make(map[string]int64, len(rows))
-	for _, row := range rows {
-		seen[row.Kind] = lastOK(row)
-	}
-	return seen, nil
+	return db.Index(rows, func(row runRow) (string, int64) { return row.Kind, lastOK(row) }), nil
 }
 
 // Runs returns the last run of each detector, sorted by kind.
@@ -146,10 +140,7 @@ func visibleAffectedCases(s record.Scope) clause.Expr {
 }
 
 func withCaseTitles(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
-	numbers := make([]string, len(rows))
-	for i, row := range rows {
-		numbers[i] = row.CaseNumber
-	}
+	numbers := db.Map(rows, func(row affectedRow) string { return row.CaseNumber })
 	cases, err := store.ReadCases(tx, numbers)
 	if err != nil {
 		return nil, err
@@ -186,10 +177,7 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 		}
 		return err
 	})
-	if err != nil {
-		return nil, fmt.Errorf("read the cases of incidents: %w", err)
-	}
-	return first, nil
+	return first, db.Wrap(err, "read the cases of incidents")
 }
 
 // IncidentHistory returns the changes of an incident, oldest first.
@@ -287,10 +275,7 @@ func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) 
 		counts[ops.Kind(kind)] = n
 		return err
 	}, "SELECT kind, count(*) FROM incidents WHERE live GROUP BY kind", nil)
-	if err != nil {
-		return nil, fmt.Errorf("count incidents: %w", err)
-	}
-	return counts, nil
+	return counts, db.Wrap(err, "count incidents")
 }
 
 // FindIncidents returns the incidents of a query on their table, oldest first and without their cases.

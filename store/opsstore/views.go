@@ -73,9 +73,5 @@ func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, erro
 
 // View returns any user's saved view by its id; CodeView when there is none.
 func (r *Reader) View(ctx context.Context, id string) (ops.View, error) {
-	row, err := db.One[viewRow](r.db.Read(ctx).Where("id = ?", id), "the view", db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"))
-	if err != nil {
-		return ops.View{}, err
-	}
-	return row.view()
+	return db.Get(r.db.Read(ctx).Where("id = ?", id), "the view", db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"), viewRow.view)
 }

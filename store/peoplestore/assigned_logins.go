@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/store"
@@ -79,7 +78,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	what := "解除统一身份认证的绑定"
 	if login != "" {
 		what = "指定统一身份认证的登录名"
-		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{assignedIssuer, login, user})
+		bound := db.Once(tx).Create(&identityRow{assignedIssuer, login, user})
 		if err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login)); err != nil {
 			return err
 		}

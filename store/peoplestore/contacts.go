@@ -50,11 +50,7 @@ func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Cont
 	if err := tx.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the contacts: %w", err)
 	}
-	all := make(map[string]record.Contact, len(rows))
-	for _, row := range rows {
-		all[row.UserID] = r.decryptContact(row)
-	}
-	return all, nil
+	return db.Index(rows, func(row contactRow) (string, record.Contact) { return row.UserID, r.decryptContact(row) }), nil
 }
 
 // WorkplaceUser returns the login of the account that has a workplace account, in any letter case, or "". The account may be disabled.

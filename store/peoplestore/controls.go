@@ -136,10 +136,7 @@ func readControls(tx *gorm.DB, where string, args ...any) (controls []record.Con
 		EXISTS (SELECT 1 FROM account_controls AS made WHERE made.user_id = c.user_id AND made.kind = 'created' AND made.at = c.at)
 		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
 		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+where+` ORDER BY at, c.id`, args)
-	if err != nil {
-		return nil, fmt.Errorf("read who controls accounts: %w", err)
-	}
-	return controls, nil
+	return controls, db.Wrap(err, "read who controls accounts")
 }
 
 // Controls returns all controls that some accounts have ever been under, and those of the accounts that controlled them, oldest first.
@@ -199,10 +196,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 
 // MarkControls records on a case which of its steps were taken by an account under another user's control. It is idempotent.
 func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
-	rows := make([]controlMarkRow, len(marks))
-	for i, m := range marks {
-		rows[i] = controlMarkRow{number, m.Step, m.Control.ID, true}
-	}
+	rows := db.Map(marks, func(m record.ControlMark) controlMarkRow { return controlMarkRow{number, m.Step, m.Control.ID, true} })
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows), "mark the case")
 }
 

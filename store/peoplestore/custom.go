@@ -50,11 +50,7 @@ func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
 }
 
 func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
-	row, err := db.One[customPostRow](tx.Where("id = ?", id), "the custom post", db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"))
-	if err != nil {
-		return record.CustomPost{}, err
-	}
-	return row.customPost()
+	return db.Get(tx.Where("id = ?", id), "the custom post", db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"), customPostRow.customPost)
 }
 
 // checkCustomDuty refuses an appointment whose title or duty no longer matches its custom post, which another user may have changed.
@@ -251,11 +247,7 @@ func appointmentRows(held []postRow, c record.CustomPost, today string) []postRo
 }
 
 func dutyTitles(duties []procedure.Role) string {
-	titles := make([]string, len(duties))
-	for i, r := range duties {
-		titles[i] = r.Title()
-	}
-	return strings.Join(titles, "、")
+	return strings.Join(db.Map(duties, procedure.Role.Title), "、")
 }
 
 func auditCustomPost(tx *gorm.DB, what string, old, now record.CustomPost) (err error) {

@@ -87,11 +87,7 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 
 // Delegation finds a delegation by its id; CodeDelegation when there is none.
 func (r *Reader) Delegation(ctx context.Context, id string) (record.Delegation, error) {
-	row, err := db.One[delegationRow](r.delegationQuery(ctx).Where("delegations.id = ?", id), "the delegation", db.NotFound(store.CodeDelegation, "委托不存在"))
-	if err != nil {
-		return record.Delegation{}, err
-	}
-	return row.delegation()
+	return db.Get(r.delegationQuery(ctx).Where("delegations.id = ?", id), "the delegation", db.NotFound(store.CodeDelegation, "委托不存在"), delegationRow.delegation)
 }
 
 func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {

@@ -109,18 +109,12 @@ func (s *Store) setRecoveryCodes(tx *gorm.DB, user string, recoveries []string) 
 	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
-	rows := make([]recoveryRow, len(recoveries))
-	for i, code := range recoveries {
-		rows[i] = recoveryRow{user, s.recoveryDigests(user, code)[0]}
-	}
+	rows := db.Map(recoveries, func(code string) recoveryRow { return recoveryRow{user, s.recoveryDigests(user, code)[0]} })
 	return db.ErrorOf(tx.Create(&rows), "keep the recovery codes")
 }
 
-func (s *Store) recoveryDigests(user, code string) (all []string) {
-	for _, d := range s.core.Vault().Digests("recovery " + user + " " + code) {
-		all = append(all, hex.EncodeToString(d))
-	}
-	return all
+func (s *Store) recoveryDigests(user, code string) []string {
+	return db.Map(s.core.Vault().Digests("recovery "+user+" "+code), hex.EncodeToString)
 }
 
 // UseTOTPStep accepts a TOTP time step unless it or a later one was used before.

@@ -2,13 +2,13 @@ package peoplestore
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/db"
 )
 
 // currentUnits returns units by their codes, in that order and each once, with merged units replaced by their successors.
@@ -56,10 +56,7 @@ func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts
 
 // customPostTitle returns today's title of the custom post that has a role in a unit.
 func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
-	var titles []string
-	err := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id").Pluck("title", &titles).Error
-	if err != nil {
-		return "", fmt.Errorf("read the title of the post: %w", err)
-	}
-	return append(titles, role.Title())[0], nil
+	q := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id")
+	titles, err := db.Column[string](q, "title", "the title of the post")
+	return append(titles, role.Title())[0], err
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
@@ -35,7 +34,7 @@ func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Ro
 // what the first has done.
 func LockAdmins(tx *gorm.DB) error {
 	var ids []string
-	err := tx.Model(&postRow{}).Clauses(clause.Locking{Strength: "UPDATE"}).Where("role = ?", string(procedure.Admin)).Order("id").Pluck("id", &ids).Error
+	err := db.ForUpdate(tx).Model(&postRow{}).Where("role = ?", string(procedure.Admin)).Order("id").Pluck("id", &ids).Error
 	return db.Wrap(err, "lock the administrators")
 }
 

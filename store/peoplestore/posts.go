@@ -144,14 +144,7 @@ func heldOn(q *gorm.DB, day string) *gorm.DB {
 
 // Post finds a post by its id; CodePost when there is none.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
-	posts, err := r.readPosts(r.postQuery(ctx).Where("posts.id = ?", id))
-	if err != nil {
-		return record.Post{}, err
-	}
-	if len(posts) == 0 {
-		return record.Post{}, db.NotFound(store.CodePost, "岗位不存在")
-	}
-	return posts[0], nil
+	return db.Get(r.postQuery(ctx).Where("posts.id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"), postRow.post)
 }
 
 // PostsOf returns the posts a user holds on a civil day.

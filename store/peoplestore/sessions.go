@@ -59,11 +59,7 @@ func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, e
 	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sessions: %w", err)
 	}
-	all := make(map[string][]byte, len(rows))
-	for _, r := range rows {
-		all[r.Token] = r.Data
-	}
-	return all, nil
+	return db.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil
 }
 
 // End ends sessions by the hashes that OfUser returns. Their rows stay until no request can still be running in them.

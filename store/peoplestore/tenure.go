@@ -42,10 +42,7 @@ func StaffSince(tx *gorm.DB, unit string, since time.Time, today string) ([]reco
 		WHERE posts.unit IN (SELECT same.code FROM units AS own JOIN units AS same
 			ON coalesce(nullif(own.merged_into, ''), own.code) IN (same.code, same.merged_into) WHERE own.code = ?)
 		ORDER BY users.id`, []any{unit})
-	if err != nil {
-		return nil, fmt.Errorf("read the staff of a unit: %w", err)
-	}
-	return staff, nil
+	return staff, db.Wrap(err, "read the staff of a unit")
 }
 
 // StaffSinceFiling returns the ids and names of all who have held a post in a unit since a case was filed. An empty unit is the one that

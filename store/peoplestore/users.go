@@ -221,10 +221,7 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 	if err := q.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read users: %w", err)
 	}
-	ids := make([]string, len(rows))
-	for i, row := range rows {
-		ids[i] = row.ID
-	}
+	ids := db.Map(rows, func(row userRow) string { return row.ID })
 	posts, err := r.readPosts(r.postQuery(ctx).Where("posts.user_id IN ?", ids))
 	if err != nil {
 		return nil, err

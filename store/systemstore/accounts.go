@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -53,10 +52,7 @@ func splitWords[T ~string](text string) []T {
 
 // joinWords is the inverse of splitWords. It sorts, and drops duplicates.
 func joinWords[T ~string](list []T) string {
-	words := make([]string, len(list))
-	for i, word := range list {
-		words[i] = string(word)
-	}
+	words := db.Map(list, func(word T) string { return string(word) })
 	slices.Sort(words)
 	return strings.Join(slices.Compact(words), " ")
 }
@@ -83,7 +79,7 @@ func readService(q *gorm.DB, code string) (record.ServiceAccount, error) {
 // lockService is readService for a transaction that changes the account, its tokens or its subscriptions.
 func lockService(tx *gorm.DB, code string) (record.ServiceAccount, error) {
 	var codes []string
-	if err := tx.Model(&serviceRow{}).Clauses(clause.Locking{Strength: "UPDATE"}).Where("code = ?", code).Pluck("code", &codes).Error; err != nil {
+	if err := db.ForUpdate(tx).Model(&serviceRow{}).Where("code = ?", code).Pluck("code", &codes).Error; err != nil {
 		return record.ServiceAccount{}, fmt.Errorf("lock the service account: %w", err)
 	}
 	return readService(tx, code)
@@ -161,10 +157,7 @@ func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) err
 		if a.Revision == 0 {
 			return [7]string{}
 		}
-		var scopes []string
-		for _, scope := range a.Scopes {
-			scopes = append(scopes, record.ScopeTitle(scope))
-		}
+		scopes := db.Map(a.Scopes, record.ScopeTitle)
 		return [7]string{a.Name, a.UnitName, a.ResponsibleName + "（" + a.Responsible + "）", strings.Join(scopes, "、"), joinWords(a.Kinds),
 			strconv.Itoa(a.PerMinute), map[bool]string{false: "使用中", true: "已停用"}[a.Disabled]}
 	}

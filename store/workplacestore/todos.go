@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/workplace"
@@ -33,7 +32,7 @@ func (workplaceTodoRow) TableName() string { return "workplace_todos" }
 // WantTodo queues a to-do for creation in the workplace app, unless one with the same source exists.
 func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	row := workplaceTodoRow{Source: t.Source, Task: t.Task, UserID: t.User, Account: t.Account, Deadline: db.Never}
-	return db.ErrorOf(s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row), "ask for a to-do of the workplace app")
+	return db.ErrorOf(db.Once(s.db.Write(ctx)).Create(&row), "ask for a to-do of the workplace app")
 }
 
 // dueTodosQuery selects the to-dos that need a call. A to-do is wanted while its task is open and held by a post of its user, or of a

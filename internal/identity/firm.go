@@ -8,24 +8,13 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// creditWeights are the weights of the first 17 places of a credit code (GB 32100-2015).
-var creditWeights = [17]int{1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28}
-
 // CreditCode normalises a 统一社会信用代码 as people type it, and reports whether its length and its check digit are right.
 func CreditCode(typed string) (code string, valid bool) {
 	code = strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(typed)), ""))
-	if len(code) != 18 {
+	if len(code) != 18 || strings.Trim(code, creditDigits) != "" {
 		return code, false
 	}
-	sum := 0
-	for i, weight := range creditWeights {
-		value := strings.IndexByte(creditDigits, code[i])
-		if value < 0 || i >= 2 && i < 8 && value > 9 { // the place of registration is a number
-			return code, false
-		}
-		sum += value * weight
-	}
-	return code, creditDigits[(31-sum%31)%31] == code[17]
+	return code, isDigits(code[2:8]) && hasValidCreditCheck(code) // the place of registration is a number
 }
 
 // Firm refers to an organisation by its credit code, or by its name where the code is not known.

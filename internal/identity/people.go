@@ -185,14 +185,10 @@ func (c *comparison) compareNames() {
 		if slices.ContainsFunc(others, func(j int) bool { return c.find(j) == c.find(i) }) {
 			continue
 		}
-		joined := false
-		for _, j := range others {
-			if joined = c.same(Doubt{First: j, Second: i, OneNumber: true}); joined {
-				c.join(j, i)
-				break
-			}
-		}
-		if !joined {
+		at := slices.IndexFunc(others, func(j int) bool { return c.same(Doubt{First: j, Second: i, OneNumber: true}) })
+		if at >= 0 {
+			c.join(others[at], i)
+		} else {
 			numbers[m.Number.full] = append(others, i)
 		}
 	}

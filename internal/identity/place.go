@@ -146,14 +146,8 @@ func (p Place) Order() string {
 			floor = n / 100 // 1201 is on the twelfth
 		}
 	}
-	var b strings.Builder
-	for _, part := range [][]string{addressWords(p.Building), addressWords(p.Stair), {strconv.Itoa(floor)}, room} {
-		for _, word := range part {
-			b.WriteString(sortKey(word))
-		}
-		b.WriteByte(partEnd)
-	}
-	return b.String()
+	end := string(rune(partEnd))
+	return Order(p.Building) + end + Order(p.Stair) + end + sortKey(strconv.Itoa(floor)) + end + Order(p.Room) + end
 }
 
 // Order returns a natural sort key for a code: 2-101 sorts before 10-101.

@@ -2,6 +2,7 @@ package identity
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -61,15 +62,8 @@ func ContactReveals(contact string) bool {
 		return false
 	}
 	contact = norm.NFKC.String(contact)
-	if HasNumber(contact) || birthday.MatchString(contact) {
-		return true
-	}
-	for _, part := range groups.FindAllString(contact, -1) {
-		if len(part) >= oldPlaces && part[0] != '0' { // no telephone number
-			return true
-		}
-	}
-	return false
+	isNoTelephone := func(part string) bool { return len(part) >= oldPlaces && part[0] != '0' }
+	return HasNumber(contact) || birthday.MatchString(contact) || slices.ContainsFunc(groups.FindAllString(contact, -1), isNoTelephone)
 }
 
 func hasDate(text string) bool {

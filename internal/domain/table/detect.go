@@ -52,19 +52,11 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 
 // isMostly reports whether more than half of the first values of a column satisfy is.
 func isMostly(rows []line, column int, is func(string) bool) bool {
-	const looked = 50
-	yes, all := 0, 0
+	var c contents
 	for _, l := range rows {
-		if column >= len(l.cells) || l.cells[column].Text == "" {
-			continue
-		}
-		if is(l.cells[column].Text) {
-			yes++
-		}
-		all++
-		if all == looked {
-			break
+		if text := cellAt(l.cells, column).Text; text != "" {
+			c.values = append(c.values, text)
 		}
 	}
-	return 2*yes > all
+	return c.isMostly(is)
 }

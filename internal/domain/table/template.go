@@ -3,7 +3,6 @@ package table
 import (
 	"bytes"
 	"encoding/csv"
-	"fmt"
 
 	"github.com/xuri/excelize/v2"
 )
@@ -53,11 +52,8 @@ func templateCSV(guides []Guide) ([]byte, error) {
 	out.WriteString("\uFEFF") // by it Excel knows UTF-8
 	w := csv.NewWriter(&out)
 	w.UseCRLF = true
-	if err := w.Write(heads); err != nil {
-		return nil, fmt.Errorf("template: %w", err)
-	}
-	w.Flush()
-	return out.Bytes(), w.Error()
+	err := w.WriteAll([][]string{heads})
+	return out.Bytes(), err
 }
 
 func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {

@@ -184,10 +184,7 @@ func (f childField) accepts(value any) bool {
 	return false
 }
 
-func formatConstant(value any) string {
-	text, _ := json.Marshal(value) // it was read from JSON
-	return string(text)
-}
+func formatConstant(value any) string { return string(mustMarshal(value)) }
 
 // canBeEmptyAt reports whether some path reaches a line while a field is empty. An unticked checkbox is not empty.
 func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {

@@ -70,6 +70,19 @@ type trail struct {
 	unusual int // how far it is from the usual path: see selectCoveringTrails
 }
 
+// markSet is a set of coverage marks.
+type markSet map[string]bool
+
+func (s markSet) add(marks []string) {
+	for _, mark := range marks {
+		s[mark] = true
+	}
+}
+
+func (s markSet) lacksAny(marks []string) bool {
+	return slices.ContainsFunc(marks, func(mark string) bool { return !s[mark] })
+}
+
 // followedBy returns the concatenation of two trails, which ends in next's state.
 func (t trail) followedBy(next trail) trail {
 	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks), asked: slices.Concat(t.asked, next.asked),
@@ -91,7 +104,7 @@ type explorer struct {
 	summands   []string           // tested names for which an empty value equals 0
 	visit      func(Line, Values) // if set, is called for every line that is carried out
 	states     int
-	reached    map[string]bool  // the coverage marks (lines, answers, bands) that some trail has passed
+	reached    markSet          // the coverage marks (lines, answers, bands) that some trail has passed
 	lost       map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
 	groups     []*group
 	examples   map[string]string   // the cached results of describeExample, by line
@@ -101,7 +114,7 @@ type explorer struct {
 }
 
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, compiled: c.d.Procedure(), reached: map[string]bool{}, lost: map[clockAt]bool{},
+	e := &explorer{checker: c, compiled: c.d.Procedure(), reached: markSet{}, lost: map[clockAt]bool{},
 		examples: map[string]string{}, formCache: map[string][]Values{}}
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
@@ -263,9 +276,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 				nodes = append(nodes, known[key])
 			}
 			n.edges = append(n.edges, edge{t, known[key]})
-			for _, mark := range t.marks {
-				e.reached[mark] = true
-			}
+			e.reached.add(t.marks)
 		}
 	}
 	if e.states > maxStates {
@@ -339,15 +350,13 @@ func collectTrails(nodes []*node) (all []trail) {
 		}
 		return to(n.from).followedBy(n.by)
 	}
-	passed := map[string]bool{}
+	passed := markSet{}
 	add := func(t trail, n *node) {
 		for ; n.onward != nil; n = n.onward.to {
 			t = t.followedBy(n.onward.trail)
 		}
 		all = append(all, t)
-		for _, mark := range t.marks {
-			passed[mark] = true
-		}
+		passed.add(t.marks)
 	}
 	for _, n := range nodes {
 		if n.ends && n.onward == nil {
@@ -357,7 +366,7 @@ func collectTrails(nodes []*node) (all []trail) {
 	combined := shouldCombine(nodes)
 	for _, n := range nodes {
 		for _, edge := range n.edges {
-			if edge.to.ends && slices.ContainsFunc(edge.marks, func(mark string) bool { return !passed[mark] }) {
+			if edge.to.ends && passed.lacksAny(edge.marks) {
 				t, at := to(n).followedBy(edge.trail), edge.to
 				if combined {
 					t, at = extendTrail(t, at, passed)
@@ -385,14 +394,12 @@ func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 		all[i].unusual = unusual(all[i])
 	}
 	slices.SortStableFunc(all, func(a, b trail) int { return cmp.Or(a.unusual-b.unusual, len(a.steps)-len(b.steps)) })
-	passed := map[string]bool{}
+	passed := markSet{}
 	for _, t := range all {
-		if slices.ContainsFunc(t.marks, func(mark string) bool { return !passed[mark] }) {
+		if passed.lacksAny(t.marks) {
 			few = append(few, t)
 		}
-		for _, mark := range t.marks {
-			passed[mark] = true
-		}
+		passed.add(t.marks)
 	}
 	return few
 }

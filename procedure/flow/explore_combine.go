@@ -1,7 +1,5 @@
 package flow
 
-import "slices"
-
 // A way usually tries one unusual answer, which is easy to read. With many answers there would be a thousand ways, and rehearsing them
 // would take minutes. Each way then tries as many as it can.
 
@@ -10,12 +8,10 @@ const manyMarks = 300
 
 // shouldCombine reports whether a list has so many lines and answers that each path should try several unusual answers.
 func shouldCombine(nodes []*node) bool {
-	marks := map[string]bool{}
+	marks := markSet{}
 	for _, n := range nodes {
 		for _, edge := range n.edges {
-			for _, mark := range edge.marks {
-				marks[mark] = true
-			}
+			marks.add(edge.marks)
 		}
 	}
 	return len(marks) >= manyMarks
@@ -23,14 +19,10 @@ func shouldCombine(nodes []*node) bool {
 
 // extendTrail extends a trail that ends at n, preferring lines and answers that are not in passed, and adds those it covers to
 // passed. It returns the trail with its new last node.
-func extendTrail(t trail, n *node, passed map[string]bool) (trail, *node) {
+func extendTrail(t trail, n *node, passed markSet) (trail, *node) {
 	for last := t; n.onward != nil && len(t.steps) < maxLines; {
-		for _, mark := range last.marks {
-			passed[mark] = true
-		}
-		next := findFirst(n.edges, func(e edge) bool {
-			return e.to.ends && slices.ContainsFunc(e.marks, func(mark string) bool { return !passed[mark] })
-		})
+		passed.add(last.marks)
+		next := findFirst(n.edges, func(e edge) bool { return e.to.ends && passed.lacksAny(e.marks) })
 		if next == nil {
 			next = n.onward
 		}

@@ -183,7 +183,7 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 			}
 		}
 	}
-	going, passed := []trail{t}, map[string]bool{}
+	going, passed := []trail{t}, markSet{}
 	for _, list := range lists {
 		var next []trail
 		seen := map[string]bool{}
@@ -194,16 +194,14 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 					whole.state = whole.withoutFields(reset)
 				}
 				key := fmt.Sprint(whole.takesTime, e.stateKey(whole.state))
-				news := slices.ContainsFunc(whole.marks, func(mark string) bool { return !passed[mark] })
+				news := passed.lacksAny(whole.marks)
 				switch {
 				case left(inner) && len(l.Side) > 1:
 				case left(inner):
 					all = append(all, whole)
 				case news || !seen[key] || !slices.ContainsFunc(next, func(o trail) bool { return hasAllMarksOf(o, sofar) }):
 					next, seen[key] = append(next, whole), true
-					for _, mark := range whole.marks {
-						passed[mark] = true
-					}
+					passed.add(whole.marks)
 				}
 			}
 		}

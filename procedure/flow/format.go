@@ -3,6 +3,8 @@
 package flow
 
 import (
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -392,6 +394,11 @@ func (d *Definition) Clock(name string) *Clock {
 // Answer returns the answer with the given code, or nil.
 func (s *Stage) Answer(code procedure.Answer) *Answer {
 	return findFirst(s.Answers, func(a Answer) bool { return a.Answer == code })
+}
+
+// hasAnswer reports whether some answer of some stage satisfies is.
+func (d *Definition) hasAnswer(is func(Answer) bool) bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, is) })
 }
 
 func findFirst[T any](list []T, is func(T) bool) *T {

@@ -235,10 +235,8 @@ func (r *formReader) checkNumber(f Field, text string) {
 	case n < 0 || n > f.limit():
 		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间", f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
 	case none == nil && n > bound:
-		limit, figure := r.Definition.Field(f.Within), ""
-		if len(limit.Only) == 0 { // the form of a stage may not show it
-			figure = "（" + limit.formatNumber(bound) + "）"
-		}
+		limit := r.Definition.Field(f.Within)
+		figure := textIf(len(limit.Only) == 0, "（"+limit.formatNumber(bound)+"）") // the form of a stage may not show it
 		r.addError("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }

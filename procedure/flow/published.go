@@ -27,32 +27,23 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p := d.Procedure()
 	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public
 	p.Computed = d.computedFields()
-	var err error
-	if p.Schema, err = d.schema(); err != nil {
-		return nil, err
-	}
-	p.UI, err = json.Marshal(d.layoutHints())
-	return &Published{&d, text, p}, err
+	p.Schema = objectSchema(d.Name, d.formMembers())
+	p.UI = mustMarshal(d.layoutHints())
+	return &Published{&d, text, p}, nil
 }
 
-// schema returns the JSON Schema of the definition's form.
-func (d *Definition) schema() (json.RawMessage, error) { return objectSchema(d.Name, d.formMembers()) }
-
 // objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table.
-func objectSchema(title string, fields []Field) (json.RawMessage, error) {
+func objectSchema(title string, fields []Field) json.RawMessage {
 	var properties [][]byte
 	required := []string{}
 	for _, f := range fields {
-		property, err := json.Marshal(map[string]any{f.Name: f.schema()})
-		if err != nil {
-			return nil, err
-		}
+		property := mustMarshal(map[string]any{f.Name: f.schema()})
 		properties = append(properties, property[1:len(property)-1])
 		if f.isMandatory() && f.isAlwaysAsked() {
 			required = append(required, f.Name)
 		}
 	}
-	return json.Marshal(map[string]any{"title": title, "type": "object", "additionalProperties": false, "required": required,
+	return mustMarshal(map[string]any{"title": title, "type": "object", "additionalProperties": false, "required": required,
 		"properties": json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}")})
 }
 
@@ -86,7 +77,7 @@ func (f Field) schema() map[string]any {
 		one := Field{Type: procedure.FieldChoice, Choices: f.Choices}.schema()
 		s["type"], s["items"], s["uniqueItems"], s["minItems"], s["maxItems"] = "array", one, true, f.Least, f.limit()
 	case procedure.FieldRows:
-		row, _ := objectSchema(f.Title, f.Columns) // it has only texts and numbers
+		row := objectSchema(f.Title, f.Columns)
 		s["type"], s["items"], s["minItems"], s["maxItems"] = "array", row, f.Least, f.limit()
 	case procedure.FieldDate:
 		s["format"] = "date"

@@ -34,11 +34,7 @@ func (d *Definition) isRevisable() bool {
 }
 
 // Joins reports whether some answer joins a case to another.
-func (d *Definition) Joins() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Joins })
-	})
-}
+func (d *Definition) Joins() bool { return d.hasAnswer(func(a Answer) bool { return a.Joins }) }
 
 // Lapses reports whether the stage ends unanswered when its period is over, in a case with these values.
 func (s *Stage) Lapses(values Values) bool { return s.Silence != "" && values.Hold(s.SilenceWhen) }

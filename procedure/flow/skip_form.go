@@ -2,13 +2,6 @@ package flow
 
 import "slices"
 
-// skipsForms reports whether some answer can be given without the fields of its stage.
-func (d *Definition) skipsForms() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.SkipsForm })
-	})
-}
-
 // warnAboutNeedlessFields warns of a refusal or a request for more time that cannot be given without an amount or a number.
 func (c *checker) warnAboutNeedlessFields() {
 	kit := c.d.Procedure()

@@ -15,7 +15,7 @@ func (d *Definition) NeededFormat() int {
 		return 3
 	}
 	since2 := []bool{
-		d.skipsForms(),
+		d.hasAnswer(func(a Answer) bool { return a.SkipsForm }),
 		len(d.computedFields()) > 0,
 		slices.ContainsFunc(d.allTests(), Test.needsFormat2),
 		d.whoNeedsFormat2(),

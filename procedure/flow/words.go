@@ -37,10 +37,7 @@ func (d *Definition) forEachNumbered(list []Line, above string, depth int, each 
 		no := above + strconv.Itoa(i+1)
 		each(l, no, depth)
 		for n, inner := range l.Lists() {
-			lane := ""
-			if len(l.Side) > 0 {
-				lane = string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10])
-			}
+			lane := textIf(len(l.Side) > 0, string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10]))
 			d.forEachNumbered(inner, no+lane+".", depth+1, each)
 		}
 	}
@@ -196,10 +193,7 @@ func (d *Definition) describeText(text string) string {
 }
 
 func (d *Definition) describeCondition(tests []Test) string {
-	if len(tests) == 0 {
-		return ""
-	}
-	return "如果" + d.describeTests(tests) + "："
+	return textIf(len(tests) > 0, "如果"+d.describeTests(tests)+"：")
 }
 
 func (d *Definition) describeTests(tests []Test) string {
@@ -268,13 +262,7 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 			parts = append(parts, d.describeClockAct(act))
 		}
 		words := strings.Join(append(parts, to(a.Then)), " → ")
-		if a.Aside {
-			words += "，本环节的期限照走"
-		}
-		if a.SkipsForm {
-			words += "，不用填表"
-		}
-		all = append(all, words)
+		all = append(all, words+textIf(a.Aside, "，本环节的期限照走")+textIf(a.SkipsForm, "，不用填表"))
 	}
 	for _, back := range s.Back {
 		all = append(all, "退回 → "+d.displayName(back))

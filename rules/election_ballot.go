@@ -35,12 +35,7 @@ func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 		return
 	}
 	for _, name := range names {
-		i := slices.IndexFunc(o.Votes, func(v Votes) bool { return v.Name == name })
-		if i < 0 {
-			i = len(o.Votes)
-			o.Votes = append(o.Votes, Votes{Name: name})
-		}
-		o.Votes[i].For++
+		o.add(OfficeCount{Votes: []Votes{{Name: name, For: 1}}})
 	}
 }
 

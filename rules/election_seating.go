@@ -231,8 +231,7 @@ func (r Revote) readSheet(k sheetCheck, s CountSheet) ([]Votes, error) {
 		return nil, &Error{Code: f.Code, Text: "重新投票：" + f.Text}
 	}
 	votes := slices.Clone(s.Offices[0].Votes)
-	named := func(v Votes) bool { return slices.Contains(r.Names, v.Name) }
-	if len(votes) != len(r.Names) || !allVotesMatch(votes, named) {
+	if !namesExactly(votes, r.Names) {
 		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行", r.Office.Label(), joinNames(r.Names))
 	}
 	sortByVotes(votes)

@@ -68,12 +68,5 @@ func officeRank(o Office) int { return slices.Index(CommitteeOffices(), o) }
 
 // topNames returns the names of the first n of ranked, and of all who are tied with the last of them.
 func topNames(ranked []Votes, n int64) []string {
-	var names []string
-	for i, v := range ranked {
-		if int64(i) >= n && v.For < ranked[n-1].For {
-			break
-		}
-		names = append(names, v.Name)
-	}
-	return names
+	return namesOf(slices.Concat(splitAtSeats(ranked, n)))
 }

@@ -161,21 +161,14 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 
 // hasCountsInRange reports whether every number on the sheet is between 0 and maxCount.
 func (s CountSheet) hasCountsInRange() bool {
-	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= maxCount }
-	if !ok(s.SignedIn, s.Issued, s.Returned) {
-		return false
-	}
+	counts := []int64{s.SignedIn, s.Issued, s.Returned}
 	for _, o := range s.Offices {
-		if !ok(o.Void, o.Blank) {
-			return false
-		}
+		counts = append(counts, o.Void, o.Blank)
 		for _, v := range o.Votes {
-			if !ok(v.For, v.Against, v.Abstain) {
-				return false
-			}
+			counts = append(counts, v.For, v.Against, v.Abstain)
 		}
 	}
-	return true
+	return slices.Min(counts) >= 0 && slices.Max(counts) <= maxCount
 }
 
 // CheckMobileBox returns a fault if a mobile ballot box (流动票箱) holds more ballots than voters were announced for it. The box is

@@ -43,8 +43,9 @@ func namesOf(votes []Votes) []string {
 	return names
 }
 
-func allVotesMatch(votes []Votes, is func(Votes) bool) bool {
-	return len(filterVotes(votes, is)) == len(votes)
+// namesExactly reports whether the votes are for these people and no others.
+func namesExactly(votes []Votes, names []string) bool {
+	return len(votes) == len(names) && !slices.ContainsFunc(votes, func(v Votes) bool { return !slices.Contains(names, v.Name) })
 }
 
 // selectByName returns those of people whose names are in others, in the order of others.

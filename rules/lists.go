@@ -1,9 +1,6 @@
 package rules
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // ItemKind is the kind of a list item.
 type ItemKind string
@@ -47,25 +44,15 @@ type List struct {
 
 // LoadList returns the embedded list of that id.
 func LoadList(id string) (List, error) {
-	entries, err := data.ReadDir("data/lists")
+	raw, err := data.ReadFile("data/lists/" + id + ".json")
 	if err != nil {
-		return List{}, fmt.Errorf("rules: lists: %w", err)
+		return List{}, newError(CodeListUnknown, "没有清单 %.60q", id)
 	}
-	for _, e := range entries {
-		if e.Name() != id+".json" {
-			continue
-		}
-		raw, err := data.ReadFile("data/lists/" + e.Name())
-		if err != nil {
-			return List{}, fmt.Errorf("rules: list %s: %w", id, err)
-		}
-		var l List
-		if err := decodeStrict(raw, &l); err != nil {
-			return List{}, newError(CodeListInvalid, "清单不是有效的 JSON:%v", err)
-		}
-		return l, l.Validate()
+	var l List
+	if err := decodeStrict(raw, &l); err != nil {
+		return List{}, newError(CodeListInvalid, "清单不是有效的 JSON:%v", err)
 	}
-	return List{}, newError(CodeListUnknown, "没有清单 %.60q", id)
+	return l, l.Validate()
 }
 
 // Validate refuses a list without id or version, and items without number, title,

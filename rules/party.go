@@ -155,8 +155,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	r.Revote, r.Open = c.revote, e.Seats-int64(len(in))
 	r.Elected = append(r.Elected, namesOf(in)...)
 	if ok && r.Open > 0 {
-		sure, tied = splitAtSeats(confirm, r.Open)
-		r.Confirm = namesOf(slices.Concat(sure, tied))
+		r.Confirm = topNames(confirm, r.Open)
 	}
 	switch {
 	case !ok:

@@ -1,7 +1,5 @@
 package rules
 
-import "slices"
-
 // Recalled takes the place of an office on the count sheet of a recall (罢免): a vote for a person is a vote to recall them.
 const Recalled Office = "recalled"
 
@@ -46,8 +44,7 @@ func (r Recall) checkSheet(s CountSheet) faults {
 	if len(f) > 0 {
 		return f
 	}
-	votes := s.Offices[0].Votes
-	if len(votes) != len(r.Members) || !allVotesMatch(votes, func(v Votes) bool { return slices.Contains(r.Members, v.Name) }) {
+	if !namesExactly(s.Offices[0].Votes, r.Members) {
 		f.add(CodeSheetNames, Recalled, "", "计票单上的人与被罢免的人不一致：%s", joinNames(r.Members))
 	}
 	return f

@@ -71,8 +71,8 @@ func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 	})
 }
 
-// isPage reports whether an address is one that the console's router may know: nothing below the folders of the program
-// itself, and no file beside the entry page. Below a page a dot is part of an id: /notices/XW-ZR-2026-014.n66.
+// isPage reports whether a path may be a page of the console: it is outside the API, assets and probes, and is no top-level file
+// name. Below the top level a dot is part of an id: /notices/XW-ZR-2026-014.n66.
 func isPage(name string) bool {
 	switch top, _, _ := strings.Cut(name, "/"); top {
 	case "api", "assets", "healthz", "readyz", "metrics":
@@ -88,8 +88,8 @@ func opensTask(name string, query url.Values) bool {
 	return (task || name == "login/workplace" || name == "login/sso") && !query.Has("console")
 }
 
-// preloadCase has the browser ask for the session and the case of a page while it loads the scripts, which saves a round trip. The
-// addresses are relative, so they hold below a base path.
+// preloadCase adds Link headers to h, so that the browser fetches the session and the case of a case's page while it loads the
+// scripts. The addresses are relative, so they hold below a base path.
 func preloadCase(h http.Header, page string) {
 	if number, ok := strings.CutPrefix(page, "cases/"); ok {
 		for _, address := range []string{"session", "cases/" + url.PathEscape(number)} {

@@ -2,8 +2,8 @@ import type { Notice } from "../../api/types";
 import { Slot } from "../../app/Slot";
 import { Qr } from "../../components/Qr";
 import { dayOf, paperDay } from "../../lib/dates";
-import { signPlace } from "./layout";
-import { NoticeBody } from "./NoticeBody";
+import { signPlace } from "../../components/notices/layout";
+import { NoticeBody } from "../../components/notices/NoticeBody";
 import "../../components/notice.css";
 
 /** A notice with a feature's charts above its text, which a Word template cannot draw. */

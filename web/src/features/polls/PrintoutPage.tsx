@@ -3,7 +3,7 @@ import { Link, useLocation, useParams } from "react-router";
 import { AddressWarning } from "../../components/AddressWarning";
 import { useDocuments } from "../../components/documents/api";
 import { useFilters } from "../../components/useFilters";
-import { Documents } from "../print/DocumentsPage";
+import { Documents } from "../../components/documents/Documents";
 import { usePublicPoll } from "./api";
 
 /** A printout of a vote, named by the last part of the path. The query narrows it to a building, a text or those without a ballot. */

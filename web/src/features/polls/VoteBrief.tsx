@@ -3,7 +3,7 @@ import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceLabels, formatRatio, grouped, outcomeLabels, squareMetres } from "../../lib/votes";
-import { NoticeBody } from "../notices/NoticeBody";
+import { NoticeBody } from "../../components/notices/NoticeBody";
 import { useBoard } from "./api";
 import { EntryStatus } from "./EntryStatus";
 import { AreaAdvice } from "./Secrecy";

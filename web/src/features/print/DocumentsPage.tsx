@@ -1,84 +1,9 @@
-import { PrinterOutlined } from "@ant-design/icons";
-import { Alert, Button } from "antd";
-import { type ReactNode, useEffect } from "react";
-import { Link, useSearchParams } from "react-router";
-import { useDocumentPage, useDocuments } from "../../components/documents/api";
-import { choiceOf, type DocumentChoice } from "../../components/documents/choice";
-import { DownloadButton } from "../../components/documents/DocumentButtons";
-import { DocumentView } from "../../components/documents/DocumentView";
-import { Loaded } from "../../components/Loaded";
-import { useFilters } from "../../components/useFilters";
-import "../../components/print.css";
+import { useSearchParams } from "react-router";
+import { choiceOf } from "../../components/documents/choice";
+import { Documents } from "../../components/documents/Documents";
 
-/** Documents as they are printed. */
+/** The documents that the query names. */
 export function Component() {
   const [query] = useSearchParams();
   return <Documents {...choiceOf(query)} />;
-}
-
-interface Props extends DocumentChoice {
-  /** Replaces the link back to the case. */
-  back?: ReactNode;
-  /** Shown above the documents, and not printed. */
-  children?: ReactNode;
-}
-
-export function Documents({ kind, cases, id, filter, back, children }: Props) {
-  const [search, set] = useFilters();
-  const current = search.has("current");
-  const choice = { kind, cases, id, current, filter };
-  const page = useDocumentPage(choice);
-  const changed = useDocuments(cases).data?.some((d) => d.kind === kind && (!id || d.id === id) && d.newer_template);
-  const ready = page.data !== undefined;
-  const atOnce = search.has("print");
-  useEffect(() => {
-    if (ready && atOnce) {
-      set({ print: undefined });
-      void document.fonts.ready.then(() => window.print());
-    }
-  }, [ready, atOnce, set]);
-  const [only, second] = cases;
-  return (
-    <div className="print-page">
-      <div className="print-bar">
-        {back ??
-          (only && !second ? (
-            <Link to={`/cases/${encodeURIComponent(only)}?tab=documents`}>回到办件</Link>
-          ) : (
-            <Button type="link" onClick={() => window.history.back()}>
-              返回
-            </Button>
-          ))}
-        <span className="document-buttons">
-          <DownloadButton {...choice} />
-          <Button
-            type="primary"
-            icon={<PrinterOutlined aria-hidden />}
-            disabled={!ready}
-            onClick={() => window.print()}
-          >
-            打印
-          </Button>
-        </span>
-      </div>
-      {changed && (
-        <Alert
-          className="document-note"
-          type="info"
-          title={current ? "这是按现行模板重排的，内容和日期不变。" : "本区后来换了模板。这是按成文时的模板排的。"}
-          action={
-            <Button size="small" onClick={() => set({ current: current ? undefined : "1" })}>
-              {current ? "按成文时的模板" : "按现行模板"}
-            </Button>
-          }
-        />
-      )}
-      {children && <div className="document-note">{children}</div>}
-      <main>
-        <Loaded query={page} rows={12}>
-          {(html) => <DocumentView html={html} />}
-        </Loaded>
-      </main>
-    </div>
-  );
 }

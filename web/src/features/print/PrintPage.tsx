@@ -1,7 +1,7 @@
 import { useParams } from "react-router";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
-import { Documents } from "./DocumentsPage";
+import { Documents } from "../../components/documents/Documents";
 
 /** The approval form of a case, or the receipt of a refusal. */
 export function Component() {

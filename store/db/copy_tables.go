@@ -65,7 +65,8 @@ func (t table) selectAll() string {
 	return "SELECT " + strings.Join(Map(t.columns, quoteName), ", ") + " FROM " + quoteName(t.name)
 }
 
-// listTables returns the tables of a SQLite database by name, without SQLite's and goose's own and the full-text index.
+// listTables returns a SQLite database's tables sorted by name, without those of SQLite, goose and the full-text index.
+// It refuses a column of a type that convertValue does not know.
 func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 	rows, err := db.QueryContext(ctx, `SELECT t.name, c.name, upper(c.type) FROM sqlite_master t, pragma_table_info(t.name) c
 		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND substr(t.name, 1, 4) <> 'fts_' AND t.name <> '`+versionTable+`' ORDER BY t.name, c.cid`)
@@ -78,7 +79,7 @@ func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 		if err := rows.Scan(&name, &column, &declared); err != nil {
 			return nil, err
 		}
-		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "BOOLEAN"}, declared) { // see convertValue
+		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "INTEGER", "BOOLEAN"}, declared) { // see convertValue
 			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，或者被手工改过：%s 的类型是 %s", name, column, declared)
 		}
 		if len(all) == 0 || all[len(all)-1].name != name {
@@ -134,7 +135,7 @@ func (r *tableReader) next() (_ []any, err error) {
 	return row, nil
 }
 
-// convertValue converts a value to the declared type of its column, which SQLite does not enforce.
+// convertValue converts a SQLite value to its column's declared type, and fails if it does not fit or PostgreSQL cannot store it.
 func convertValue(declared string, value any) (any, error) {
 	if b, ok := value.([]byte); ok {
 		value = string(b)
@@ -151,7 +152,7 @@ func convertValue(declared string, value any) (any, error) {
 		return text, nil
 	case declared == "BLOB" && isText:
 		return append([]byte{}, text...), nil // nil would be NULL
-	case declared == "BIGINT" && isNumber:
+	case (declared == "BIGINT" || declared == "INTEGER") && isNumber:
 		return number, nil
 	case declared == "BOOLEAN" && isNumber && (number == 0 || number == 1):
 		return number == 1, nil

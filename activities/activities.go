@@ -59,7 +59,7 @@ type Activities struct {
 }
 
 // Record appends events to a case's event log. It is idempotent by case and sequence number, so Temporal may retry it. If the log
-// lacks earlier events, it returns missing = true when reserve says that the caller can resend them, and an error otherwise.
+// lacks earlier events, it fails, or returns missing = true if reserve is set, which means that the caller can resend them.
 func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event, reserve bool) (missing bool, err error) {
 	_, err = a.Recorder.Append(ctx, number, events)
 	if refusal, is := errors.AsType[*procedure.Error](err); is && reserve && refusal.Code == record.CodeGap {

@@ -26,7 +26,7 @@ func (f *Family) ChildWinners(ctx context.Context, child procedure.Child) (strin
 	return f.Winners(ctx, child)
 }
 
-// OpenCase opens a child case. It is idempotent, so Temporal may retry it.
+// OpenCase files a child case. It is idempotent. If the filing is refused, it returns a Child without a case number.
 func (f *Family) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	return f.Opener.OpenCase(o.AsOf.Context(ctx), o)
 }

@@ -33,7 +33,7 @@ type Opinions interface {
 	KeepOpinion(ctx context.Context, c record.Command) error
 }
 
-// ClearLeftovers deletes expired data.
+// ClearLeftovers deletes expired rows from the database, such as sessions that have ended.
 func (r *Housekeeping) ClearLeftovers(ctx context.Context) error {
 	return r.Leftovers.ClearLeftovers(ctx)
 }
@@ -51,7 +51,7 @@ type Swept struct {
 	Unknown int `json:"unknown"` // commands without an outcome, which the next call resends
 }
 
-// RelayCommands resends stored commands whose outcome is unknown, with the same ids, until their cases accept or refuse them.
+// RelayCommands resends up to relayBatch pending commands older than relayGrace, once each, and stores and counts the outcomes.
 func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	var s Swept
 	pending, err := r.Commands.PendingCommands(ctx, r.Now().Add(-relayGrace), relayBatch)
@@ -117,7 +117,7 @@ func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command,
 // FileScheduled files the cases of scheduled definitions (按期发起) whose day has come. It is idempotent.
 func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSet(ctx, r.Scheduled) }
 
-// RemindTerms reminds streets of committees whose terms end soon.
+// RemindTerms notifies each street of its communities' committees whose terms of office end soon.
 func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(ctx, r.TermReminders) }
 
 // RemindContracts reminds streets of what is soon due under their contracts.

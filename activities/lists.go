@@ -24,8 +24,8 @@ type ListNumber struct {
 	District string `json:"district,omitempty"`
 }
 
-// NumberList allocates the number of the next version of a district's list, once for each r.Key. It also reports which of the
-// items to be changed have left the list.
+// NumberList allocates the next version number of a district's task list (清单), once for each r.Key, and reports which of
+// r.Changed have left the list. For a stand-alone street that has joined a district, it uses that district's list.
 func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumber, err error) {
 	owner, err := a.Lists.ListOwner(ctx, r.District)
 	if err != nil {
@@ -54,8 +54,8 @@ type ItemRequest struct {
 	Case     string
 }
 
-// FindItems returns the items that a case put on the current list, so that it can remove them again. Free text is cleared to keep
-// it out of the workflow history.
+// FindItems returns the items that a case has put on the current task list (清单), so that it can remove them again. It clears
+// their free text and communities, to keep them out of the workflow history.
 func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.ListItem, error) {
 	owner, err := a.Lists.ListOwner(ctx, r.District)
 	if err != nil {

@@ -65,7 +65,7 @@ type Posted struct {
 	Sent   int  `json:"sent"`
 	Again  int  `json:"again"`
 	Failed int  `json:"failed"`
-	More   bool `json:"more"` // there are more to be sent at once
+	More   bool `json:"more"` // more deliveries may be due: send the next batch now
 }
 
 // SendDeliveries claims at most 500 due deliveries, sends them and stores their outcomes. Destinations are served concurrently,
@@ -125,7 +125,7 @@ func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	return ""
 }
 
-// destination names the server or robot to which a delivery goes. Unsendable deliveries are grouped by their reason.
+// destination returns the key that groups deliveries by server or chat robot. For an unsendable delivery the key is the reason.
 func (p *Notifier) destination(d notify.Delivery) string {
 	if why := p.whyUnsendable(d); why != "" {
 		return why
@@ -150,7 +150,7 @@ func (p *Notifier) newParcel(d notify.Delivery) notify.Parcel {
 	return parcel
 }
 
-// linkOf returns the URL of the page that a message is about: by default its case, or the desk if it has none.
+// linkOf returns the URL of the page that a message is about (by default its case, else the desk), or "" without a PublicURL.
 func (p *Notifier) linkOf(d notify.Delivery) string {
 	switch {
 	case p.PublicURL == "":
@@ -177,7 +177,8 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 	return p.PublicURL + "/cases/" + url.PathEscape(d.Case)
 }
 
-// send sends the deliveries of one destination. Where a rate limit may postpone some, the urgent ones go first.
+// send sends one destination's deliveries and returns an error or nil for each. For mail and chat robots, which have rate limits,
+// it first sorts list in place, urgent deliveries first; the results follow that order.
 func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	if why := p.whyUnsendable(list[0]); why != "" {
 		return slices.Repeat([]error{&retry.PermanentError{Reason: why}}, len(list))

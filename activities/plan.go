@@ -76,7 +76,7 @@ type Plan struct {
 	Merged bool `json:"merged,omitempty"`
 }
 
-// Plan resolves a seat to its holders and computes the deadline and its alarms.
+// Plan returns a stage's holders and superiors if r.People is set, and its deadline and alarms if r.Reckon or r.Running is set.
 func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	ctx = r.AsOf.Context(ctx)
 	var p Plan
@@ -114,7 +114,7 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	return p, nil
 }
 
-// planPeople fills in p's holders, which of them are vacant or recused, and the superiors to whom a late task is escalated.
+// planPeople sets p's holders, which of them are vacant or recused, the superiors for escalation, and p.Merged.
 func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
 	day := calendar.DateOf(r.Now).String()
 	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
@@ -167,7 +167,7 @@ func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) err
 	return err
 }
 
-// findStreetSuperiors returns the superior in the street of each community that has a holder, by the community's code.
+// findStreetSuperiors maps the code of each community among holders to the holder of query.Seat in that community's street.
 func (a *Activities) findStreetSuperiors(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
 	streets := map[string]procedure.Holder{}
 	for _, h := range holders {
@@ -193,7 +193,8 @@ const (
 	afternoon = 14 * time.Hour
 )
 
-// Ladder returns the future alarms of a deadline: 提前提醒, 黄牌, 到期, 红牌, 上报上级.
+// Ladder returns a deadline's reminders (提前提醒 remindDays working days ahead, 黄牌, 到期, 红牌, and 上报上级 if superior), or nil
+// while it is paused. It drops past ones, but sets the latest past card and a past escalation to now. number is for Spread.
 func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superior bool, number string, now time.Time) []procedure.Alarm {
 	if d.Open {
 		return nil
@@ -225,8 +226,8 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	return out
 }
 
-// alarmsBeforeDue returns the reminders before a deadline passes: 提前提醒, 黄牌, 到期. It leaves out those that are not after the start
-// of the period. A short period has its reminders within itself.
+// alarmsBeforeDue returns those of 提前提醒 (if remindDays > 1), 黄牌 and 到期 that come after the period's start. A short period has
+// the last two at 9:00 and 14:00 of its last day; a period in hours has them after half and three quarters of it.
 func alarmsBeforeDue(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
 	before := func(n int) time.Time { return workdayBefore(cal, d.Day, n).Start().Add(morning) }
 	early, yellow, due := before(remindDays), before(1), d.Day.Start().Add(morning)
@@ -272,14 +273,14 @@ func workdayBefore(cal *calendar.Calendar, d calendar.Date, n int) calendar.Date
 
 const maxJitter = time.Minute
 
+// isReminderHour reports whether t is exactly 9:00 or 14:00 in Chinese time.
 func isReminderHour(t time.Time) bool {
 	since := t.Sub(calendar.DateOf(t).Start())
 	return since == morning || since == afternoon
 }
 
-// Spread delays the reminders of a case by up to a minute, derived from its number, so that users do not wait behind thousands of
-// cases that are due on one morning. It changes ladder in place and returns it. The red card is not moved: it is the deadline
-// itself. The alarms keep their order.
+// Spread delays the reminders at 9:00 and 14:00 by up to a minute, derived from the case's number, so that users do not wait behind
+// thousands of cases that are due at once. It changes ladder in place and returns it. It keeps the order and moves no red card.
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(number)) // it cannot fail

@@ -15,7 +15,7 @@ type Connections interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
-// addServiceAccount puts the service account of a stage's connection before the other holders, if that account exists and is enabled.
+// addServiceAccount puts the service account of the external system r.System first in p.Holders, if both exist and are enabled.
 func (a *Activities) addServiceAccount(ctx context.Context, r PlanRequest, p *Plan) error {
 	all, err := a.Connections.Connections(ctx, r.District)
 	if err != nil {

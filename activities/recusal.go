@@ -19,7 +19,7 @@ type staffing struct {
 	Parties
 }
 
-// findRecused returns the holders of an opening stage for which only parties to the case could act, each with its substitute.
+// findRecused returns the holders for which only parties to the case could act, with substitutes. Without r.Opening it returns nil.
 func (a *Activities) findRecused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
 	o := r.Opening
 	if o == nil || a.Parties == nil {

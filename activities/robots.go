@@ -17,7 +17,8 @@ type Robots interface {
 	NoteRobot(ctx context.Context, address, refusal string, now time.Time) error
 }
 
-// SendToRobot sends parcels to one chat robot within its limit per minute, and stores its last refusal for its owner.
+// SendToRobot sends parcels to one chat robot within its rate limit, and returns an error or nil for each; the excess gets a
+// retry.Postponed. It stores the robot's last refusal for its owner to see, or clears it after a success.
 func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
 	choice := parcels[0].Choice
 	errs := rateLimit{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
@@ -33,7 +34,7 @@ type rateLimit struct {
 	perMinute      int
 }
 
-// send sends what the limit allows and postpones the rest to the minutes in which there is capacity.
+// send sends as many parcels as the limit allows and returns a result for each parcel: a retry.Postponed for those over the limit.
 func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
 	if p.perMinute == 0 || p.address == "" {
 		return sender.Send(ctx, parcels)
@@ -67,6 +68,7 @@ func lastRobotResponse(errs []error) (refusal string, known bool) {
 	return refusal, known
 }
 
+// isRateLimited reports whether err postpones a delivery until a stated time, as a rate limit does.
 func isRateLimited(err error) bool {
 	postponed, ok := errors.AsType[*retry.Postponed](err)
 	return ok && !postponed.Until.IsZero()

@@ -26,7 +26,7 @@ type Watch struct {
 // maxReseat is how long a sweep waits for reassignments: the detectors must run even if no case answers.
 const maxReseat = 5 * time.Second
 
-// SweepIncidents reassigns open tasks and then runs every detector once.
+// SweepIncidents reassigns open tasks to their posts' current holders (a failure is only logged), and then runs every detector.
 func (w *Watch) SweepIncidents(ctx context.Context) error {
 	if w.Seater != nil {
 		seating, cancel := context.WithTimeout(ctx, maxReseat)

@@ -28,7 +28,7 @@ type storeWriter struct {
 	kinds procedureSet
 }
 
-// StartCase stores the filing of a new case, numbered with the prefix of its procedure. It implements cases.Commands.
+// StartCase implements cases.Commands. It numbers and stores a filing, and returns its command and false if it was stored before.
 func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{

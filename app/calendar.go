@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// signalCalendarChange makes cases recompute their provisional deadlines whose years have been loaded since. A signalled case has no
-// such deadline left, so the call may be repeated: after a year was loaded, and at each start, because a release may bring one.
+// signalCalendarChange signals each case with a provisional deadline that the current calendar moves, so that it recomputes it.
+// It is safe to repeat: it runs after a year was loaded, and at each start, because a release may bring a new year.
 func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc) error {
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {

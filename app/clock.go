@@ -43,7 +43,7 @@ func (k *clock) Mapping() procedure.Clock {
 // Now returns the current case time.
 func (k *clock) Now() time.Time { return k.Mapping().Case(k.engineNow()) }
 
-// engineNow returns the time that sessions, caches and retries use.
+// engineNow returns the current engine time, which sessions, caches and retries use: the machine's time, except in a simulation.
 func (k *clock) engineNow() time.Time {
 	if k.skipped != nil {
 		return k.skipped.EngineNow()
@@ -51,7 +51,7 @@ func (k *clock) engineNow() time.Time {
 	return time.Now()
 }
 
-// restore loads a demo's stored clock, or starts one at the given moment. If the speed has changed, open cases are signalled.
+// restore loads a demo's stored clock, or begins one at start. It stores a new clock or a changed speed and signals open cases.
 func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
 	old, known, err := loadClock(ctx, k.store)
 	if err != nil {
@@ -70,7 +70,7 @@ func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error
 	return k.saveAndSignal(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
 }
 
-// loadClock reads the clock of a demo. For a production database, which has none, it returns the real clock.
+// loadClock reads a demo's stored clock. For a production database, which has none, it returns the real clock and known = false.
 func loadClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
 	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
@@ -82,13 +82,13 @@ func loadClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool
 	return k, true, nil
 }
 
-// CaseTime returns the present time of a database's cases, which is virtual in a demo. Commands date what they store by it.
+// CaseTime returns a database's current case time, which is virtual in a demo. Command-line tools date what they store by it.
 func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
 	k, _, err := loadClock(ctx, s)
 	return k.Case(time.Now()), err
 }
 
-// Jump moves the demo's time forward, signals every open case and returns the new mapping.
+// Jump sets and stores the demo's time, signals every open case and returns the new mapping. It does not check that to is later.
 func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	k.mu.Lock()
 	next := procedure.Clock{Since: time.Now(), At: to, Speed: k.mapping.Speed}
@@ -121,7 +121,7 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }
 
-// fromDatabase converts the database's time to case time.
+// fromDatabase converts a time of the database's clock to case time. In a simulation it ignores t and returns the current time.
 func (k *clock) fromDatabase(t time.Time) time.Time {
 	if k.skipped != nil { // the database's clock does not skip
 		return k.Now()

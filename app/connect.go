@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// newEngine returns the sender of commands, with search attributes if the settings ask for them.
+// newEngine returns the client that sends commands to workflows. It enables Temporal's search attributes if cfg asks for them.
 func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
 	eng := engine.New(cases, s)
 	if cfg.TemporalSearch != "yes" {

@@ -43,6 +43,7 @@ const (
 	workerSweepTimeout = 5 * time.Second // for a sweep on demand; then the server sweeps itself
 )
 
+// newFallbackSweep returns a fallbackSweep: engine asks a worker to sweep, run sweeps locally, runs loads the detectors' last runs.
 func newFallbackSweep(
 	engine opsapi.Sweeper, run func(context.Context) error, runs func(context.Context) ([]ops.Run, error), log *slog.Logger,
 ) *fallbackSweep {
@@ -72,7 +73,7 @@ func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error 
 	return errors.Join(failure, err)
 }
 
-// pingEngineForChange pings the engine, updates l.down and reports whether it has changed.
+// pingEngineForChange pings the engine, updates l.down and reports whether the engine went down or came back since the last ping.
 func (l *fallbackSweep) pingEngineForChange(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
@@ -153,7 +154,7 @@ type sweepTimer struct {
 	limit time.Duration
 }
 
-// isDue reports whether no process has swept for too long, given the last recorded sweep. A new sweep restarts the timer.
+// isDue reports whether last, the time of the latest sweep, has not changed for w.limit. If it has changed, isDue restarts w.
 func (w *sweepTimer) isDue(last, now time.Time) bool {
 	if !last.Equal(w.last) {
 		w.last, w.since, w.limit = last, now, fallbackAfter

@@ -17,7 +17,8 @@ import (
 	"gongzhi/rules"
 )
 
-// addFeatures builds the modules of the listed features, and connects them to the case service and the intakes.
+// addFeatures builds the listed features' modules and connects them to the case service and the intakes. For a feature that is not
+// listed, it blocks all answers in its cases and makes all reads of its data fail.
 func (c *services) addFeatures(list []feature) error {
 	c.intakeReads.Votes, c.intakeReads.Electorates, c.intakeReads.Books, c.intakeReads.Offers = missingFeature{}, missingFeature{}, missingFeature{}, missingFeature{}
 	for _, f := range list {

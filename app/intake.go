@@ -31,7 +31,7 @@ func newIntakeReader(cfg config.Config, r *stores.Reader) *intakeReader {
 	return &intakeReader{Reader: r, numbers: numbers}
 }
 
-// NoticeNumbers returns the local numbers of election notices, from the settings.
+// NoticeNumbers returns the serial numbers that this locality prints on its election notices, as the settings give them.
 func (r *intakeReader) NoticeNumbers() map[string]string { return r.numbers }
 
 // UnitsAt returns the codes of a district's enabled units of one level.
@@ -40,7 +40,7 @@ func (r *intakeReader) UnitsAt(ctx context.Context, district string, level proce
 	return unitsAt(all, district, level), err
 }
 
-// unitsAt returns the codes of a district's enabled units of one level, which new applications may name.
+// unitsAt returns the codes of a district's enabled units of one level. A street that has joined a district stands for that district.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
 	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
 		district = all[i].District // a street filed the case while it was its own district
@@ -60,6 +60,7 @@ func (r intakeReader) CommunitiesOf(ctx context.Context, street string) ([]strin
 	return communitiesOf(all, street), err
 }
 
+// communitiesOf returns the codes of the enabled communities of a street, or of the street into which it was merged.
 func communitiesOf(all []record.Unit, street string) (codes []string) {
 	street = record.TreeOf(all).Successors([]string{street})[0]
 	for _, u := range all {

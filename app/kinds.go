@@ -52,6 +52,7 @@ func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
 	return all[i]
 }
 
+// intakes returns the intake of each built-in and added procedure by kind. The built-in intakes read their data through r.
 func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
@@ -73,7 +74,7 @@ func (k procedureSet) workflow(f procedure.Filing) workflows.Func {
 	return workflows.Catalog()[f.Kind]
 }
 
-// registerWorkflows registers the workflows of the added procedures, and the workflow that continues a recovered case.
+// registerWorkflows registers with w the workflows of Parts.Procedures, and the workflow that continues a recovered case.
 func (k procedureSet) registerWorkflows(w sdkworker.Worker) {
 	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {

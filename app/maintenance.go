@@ -34,7 +34,8 @@ func Move(ctx context.Context, cfg config.Config, out io.Writer, o move.Options)
 	return move.Run(ctx, cfg, move.Deps{OpenStore: openWithFeatures, Repairer: withRepairer}, out, o)
 }
 
-// RetireKeys re-encrypts stored data and retires the former keys. It calls keys.Retire with the program's workflows and features.
+// RetireKeys registers the features on s and calls keys.Retire, which re-encrypts stored data and retires the former keys. name
+// is the kind of key, ballot or payload; a dry run changes nothing.
 func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, name string, dry bool) error {
 	if err := registerFeatures(s); err != nil {
 		return err
@@ -52,7 +53,7 @@ func registerFeatures(s *stores.Store) error {
 	return (&services{store: s, intakeReads: &intakeReader{}}).assemble(features)
 }
 
-// openWithFeatures opens a database as a start would, and registers the features. The caller closes it.
+// openWithFeatures opens and updates a database as App.openStore does, and registers the features. The caller closes it.
 func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	a := &App{}
 	s, err := a.openStore(ctx, cfg)
@@ -65,8 +66,8 @@ func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, er
 	return s, nil
 }
 
-// withRepairer opens the database and the engine, builds the modules, calls use with a Repairer and closes everything again.
-// It starts no worker. It is a repair.Opener.
+// withRepairer implements repair.Opener. It opens the database and the engine, starts the modules (see startModules) but no worker,
+// calls use with a Repairer and closes everything again.
 func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) (err error) {
 	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
@@ -101,8 +102,8 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 
 const restoreCheckEvery = 10 * time.Second
 
-// watchRestores checks now and then periodically whether the database was restored with PostgreSQL's own tools, and if so skips
-// case numbers as the command restore does. The first check ends before the program allocates any number.
+// watchRestores checks at once, and then periodically, whether the database was restored with PostgreSQL's own tools. If so, it
+// skips case numbers that may have been issued since the backup. The first check ends before the program allocates any number.
 func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	check := func(ctx context.Context) error {
 		restore, err := s.DetectRestore(ctx, time.Now())
@@ -120,7 +121,7 @@ func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	}})
 }
 
-// BackUpDaily takes the daily backup of a data folder while the program runs, if the settings ask for one.
+// BackUpDaily starts a job that backs up a data folder daily, if the settings ask for it. It stores a failure for the health page.
 func (a *App) BackUpDaily(f backup.Folder) {
 	s, err := f.Config.Backup.Schedule()
 	if err != nil || s.Dir == "" { // New has refused wrong settings

@@ -51,8 +51,8 @@ const (
 	minHeadroom   = 64 << 20 // garbage between two collections
 )
 
-// paceGC lets a small heap grow by minHeadroom between collections: collecting whenever it has doubled was a fifth of all work. Much more
-// headroom stays resident even after the work has ended, because what survives is spread over all its pages.
+// paceGC sets the GC percentage so that a small heap may grow by minHeadroom between collections, unless GOGC is set. The default
+// cost a fifth of all work; much more headroom would stay resident after the work, because live data is spread over all its pages.
 func paceGC() {
 	if os.Getenv("GOGC") != "" {
 		return
@@ -65,8 +65,8 @@ func paceGC() {
 // gcPercent returns the GOGC value, from 100 to 300, that lets live bytes grow by minHeadroom.
 func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1), 100), 300)) }
 
-// adjustPeriodically raises the limit while garbage collection dominates, and lowers it and releases memory when the program is idle.
-// The runtime would collect only after two idle minutes, and release memory piece by piece.
+// adjustPeriodically runs until ctx ends. It calls paceGC, raises the soft limit while garbage collection dominates, and lowers it and
+// releases memory when the program is idle. The runtime would collect only after two idle minutes, and release memory slowly.
 func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	last := readHeapStats()
 	before := last
@@ -92,11 +92,11 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	})
 }
 
-// raise returns the current limit plus a half, up to the maximum.
+// raise returns 1.5 times the current limit (is), capped at l.most but never below the current limit. It sets nothing.
 func (l memoryLimit) raise(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
-// idleLimit is the limit of an idle program. It leaves room for as much garbage as there is live data: a worker with thousands of cached
-// cases would otherwise begin the morning's reminders by collecting all the time.
+// idleLimit returns the soft limit for an idle program: twice the live bytes, within l's range. With less, a worker with thousands
+// of cached cases would begin the morning's reminders by collecting all the time.
 func (l memoryLimit) idleLimit(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
 
 // heapStats holds the runtime's memory figures in bytes, and its CPU times in seconds.
@@ -131,4 +131,5 @@ func (h heapStats) isGCHeavy(since heapStats) bool {
 	return 3*(h.gcTime-since.gcTime) > h.userTime-since.userTime
 }
 
+// isIdleSince reports whether the program has allocated less than idleAllocs bytes since an earlier reading.
 func (h heapStats) isIdleSince(since heapStats) bool { return h.allocs-since.allocs < idleAllocs }

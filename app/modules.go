@@ -74,7 +74,7 @@ func (c *services) buildPurchases() (module.Module, error) {
 	return m, nil
 }
 
-// assemble builds the services of the core and all modules. It calls none of the dependencies.
+// assemble builds the core's services and the modules of the core and of list into c. It does no I/O, so dependencies may be nil.
 func (c *services) assemble(list []feature) error {
 	s := c.store
 	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}
@@ -146,6 +146,7 @@ func Document() ([]byte, error) {
 	return server.Document(c.modules)
 }
 
+// archiveKeys returns the keys that sign and verify a case's exported archives; they come from the case's secret.
 func (c *services) archiveKeys(ctx context.Context, number string) (caseapi.ArchiveKeys, error) {
 	return c.store.CaseSecret(ctx, number)
 }

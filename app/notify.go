@@ -43,7 +43,8 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
-// newNotifying returns the message store and the configured channels, with the functions that send one message synchronously.
+// newNotifying returns what the notification API needs: the message store, the configured channels, the check of webhook addresses,
+// and the functions Robot and Post, which send one message at once, without the outbox.
 func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
@@ -95,7 +96,7 @@ func (f failedDeliveries) FailedDeliveries(ctx context.Context) ([]ops.FailedDel
 	return list, err
 }
 
-// linkWorkplace connects to the app in 企业微信 or 钉钉, if there is one, and adds it to the channels that are set up.
+// linkWorkplace sets c.workplace to the configured app in 企业微信 or 钉钉, if any, and adds its channel to c.notifying.Channels.
 func (c *services) linkWorkplace() (err error) {
 	if !c.cfg.Workplace.On() {
 		return nil

@@ -69,7 +69,7 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 	}
 }
 
-// unconfirmedFilings returns a query for the cases whose filing the engine has not confirmed within a sweep's interval.
+// unconfirmedFilings returns a function that lists filings pending for over sweepEvery, among the oldest maxUnconfirmed commands.
 func unconfirmedFilings(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)

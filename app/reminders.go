@@ -19,7 +19,7 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
-// queueDigests queues today's digests once their time has come. It does nothing if this process has already queued them.
+// queueDigests queues today's daily summaries (每日汇总), unless it is before notify.DigestTime or this process has queued them.
 func (c *services) queueDigests(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()
@@ -37,7 +37,7 @@ func (c *services) queueDigests(ctx context.Context) error {
 	return nil
 }
 
-// fanOut queues the news of incidents, and makes the deliveries of waiting messages. If the former fails, the next call retries it.
+// fanOut queues messages about incidents (a failure is only logged), and then creates the deliveries of a batch of pending messages.
 func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	if err := c.store.QueueIncidents(ctx, c.caseClock.Now()); err != nil && ctx.Err() == nil {
 		c.log.WarnContext(ctx, "news of incidents were not queued", "error", err)

@@ -120,7 +120,8 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 	return c, nil
 }
 
-// addServerDeps adds what only a server needs: the file store, the proxies, the identity provider and the address of Temporal's console.
+// addServerDeps sets in c what only a server needs: the file store and its monitoring, the trusted proxies, the site (also a.Base),
+// the identity provider and the address of Temporal's console. A file store that fails its probe is only logged.
 func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	bucket, err := filestore.Open(ctx, c.cfg.BlobURL)
 	if err != nil {

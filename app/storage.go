@@ -42,7 +42,7 @@ type storage struct {
 	probe  opsapi.FilesFigures
 }
 
-// newStorage returns a storage, and records since when a backup is expected. A demonstration needs no backup.
+// newStorage returns the monitor of files, disks and backups. Except in a demo, it stores when backups were first expected.
 func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool) (*storage, error) {
 	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
 	if demo {
@@ -56,7 +56,8 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 	return s, err
 }
 
-// callUntilDone runs one call of ask at a time and waits for it until the context ends: a call to a network folder that hangs ignores contexts.
+// callShared returns the result of ask, which concurrent callers with the same name share. If ctx ends first, it returns ctx's
+// error and leaves ask running: a call to a network folder that hangs ignores contexts.
 func callUntilDone[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
 	select {
 	case r := <-calls.DoChan(name, func() (any, error) { return ask() }):
@@ -134,7 +135,7 @@ func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure e
 	return f, failure
 }
 
-// metricSources returns the metrics of the storage. The health of the file store is the gongzhi_source_up of its source.
+// metricSources returns the metrics of the file store, the disks and the backups. A failed probe shows in gongzhi_source_up.
 func (s *storage) metricSources() []telemetry.Source {
 	return []telemetry.Source{
 		{Name: "files", Gauges: []telemetry.Gauge{
@@ -208,6 +209,7 @@ func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error
 	return content, wrapFileStoreError(err)
 }
 
+// wrapFileStoreError wraps err in rest.FileStoreError. It returns nil, a procedure.Error and a cancellation unchanged.
 func wrapFileStoreError(err error) error {
 	if err == nil || procedure.AsError(err) != nil || errors.Is(err, context.Canceled) {
 		return err

@@ -59,6 +59,7 @@ func (p Parts) serviceName() string {
 	return "gongzhi-worker"
 }
 
+// addToTemporalClient sets o's metrics handler and replaces its interceptors with the tracing one, each if it is configured.
 func (t instruments) addToTemporalClient(o *client.Options) {
 	if t.measures != nil {
 		o.MetricsHandler = temporal.Measures(t.measures.Registry())

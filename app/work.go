@@ -134,7 +134,8 @@ func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool
 	}
 }
 
-// activateWorkerVersion routes the work of both namespaces to this version if it is new. It does nothing without worker versioning.
+// activateWorkerVersion routes both namespaces' work to this version if it is new, and else warns if another version has the work.
+// It does nothing without worker versioning.
 func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c clients) error {
 	if cfg.WorkerVersion() == "" {
 		return nil

@@ -120,7 +120,7 @@ func (c *Calendar) computeVersion() (string, error) {
 	return strings.Join(names, "+") + "@" + hex.EncodeToString(sum[:6]), nil
 }
 
-// IsWorkday reports whether d is a working day (工作日). Make-up weekend days are.
+// IsWorkday reports whether d is a working day (工作日), which includes weekend days that are worked to make up for a holiday.
 func (c *Calendar) IsWorkday(d Date) bool {
 	if _, off := c.off[d]; off {
 		return false

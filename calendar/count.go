@@ -67,6 +67,7 @@ func checkPauses(year int, pauses []Pause) error {
 	return nil
 }
 
+// clonePauses returns a deep copy of the pauses, with their times converted to Zone.
 func clonePauses(pauses []Pause) []Pause {
 	out := slices.Clone(pauses)
 	for i, p := range out {
@@ -79,8 +80,8 @@ func clonePauses(pauses []Pause) []Pause {
 	return out
 }
 
-// findPause returns the pause that takes the day out of the count. A pause covers the days after the stop, up to and including
-// the day of the restart. A pause without an end is preferred.
+// findPause returns the pause that excludes day d from the count, preferring one without an end. A pause covers the days after
+// that of From, up to and including that of To.
 func findPause(d Date, pauses []Pause) (p Pause, ok bool) {
 	for _, q := range pauses {
 		if !d.After(DateOf(q.From)) || (q.To != nil && d.After(DateOf(*q.To))) {
@@ -104,13 +105,13 @@ func pauseStartNote(d Date, pauses []Pause) string {
 	return ""
 }
 
+// pauseReason returns the pause's ground, or 未注明事由 if it has none.
 func pauseReason(p Pause) string {
 	return cmp.Or(p.Ground, "未注明事由")
 }
 
-// dayCount returns the number of days or working days that the period takes from
-// start. Months and years become the calendar days up to the matching day, so that
-// a pause moves their end by the days paused (Civil Code, 民法典, art. 202).
+// dayCount returns the period's length in days or working days, counted from start forward (sign 1) or backward (-1). Months and
+// years become the calendar days up to the matching day, so that a pause moves their end by the days paused (民法典, art. 202).
 func (p Period) dayCount(start Date, sign int) int {
 	switch p.Unit {
 	case Month:
@@ -122,7 +123,7 @@ func (p Period) dayCount(start Date, sign int) int {
 	}
 }
 
-// countDaysForward fills in the last day and the ledger of a forward deadline in days or working days.
+// countDaysForward sets Day, Due, Provisional and the ledger of a forward deadline not in hours. An unended pause makes it Open.
 func (c *Calendar) countDaysForward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -159,8 +160,8 @@ func (c *Calendar) countDaysForward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// recordIfPaused adds the day to the ledger and returns true if a pause covers it. If the pause has no end, the deadline becomes
-// Open with the remaining days.
+// recordIfPaused reports whether a pause covers day, and only then adds day to the ledger. count of the period's need days have
+// passed; if the pause has no end, d becomes Open with the rest as Remaining.
 func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	p, ok := findPause(day, d.Pauses)
 	if !ok {
@@ -178,8 +179,8 @@ func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	return true
 }
 
-// rollForward returns day, or if it is a day off the next working day that is not paused (Civil Code, 民法典, art. 203). It adds the
-// days that it passes to d's ledger.
+// rollForward returns day, or for a day off the next unpaused working day (民法典, art. 203). It adds the days passed to d's ledger
+// with count as their Count, and updates d.Provisional. At a pause without an end it stops and makes d Open.
 func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -204,7 +205,7 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	}
 }
 
-// countDaysBackward fills in the last day and the ledger of a backward deadline in days or working days. The ledger runs backward too.
+// countDaysBackward sets Day, Due, Provisional and the ledger, which runs backward, of a backward deadline that is not in hours.
 func (c *Calendar) countDaysBackward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -240,7 +241,7 @@ func (c *Calendar) countDaysBackward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// rollBackward returns day, or if it is a day off the previous working day. It adds the days that it passes to d's ledger.
+// rollBackward returns day, or for a day off the previous working day. It updates d's ledger and Provisional as rollForward does.
 func (c *Calendar) rollBackward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -270,6 +271,7 @@ func (d *Deadline) markLastDay(day Date, note string) {
 	d.Day = day
 }
 
+// formatMinute formats t in Zone as 2006-01-02 15:04.
 func formatMinute(t time.Time) string {
 	t = t.In(Zone)
 	return fmt.Sprintf("%s %s", DateOf(t), t.Format("15:04"))

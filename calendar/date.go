@@ -32,6 +32,7 @@ func ParseDate(s string) (Date, error) {
 // DateOf returns the civil day of the instant t in Zone.
 func DateOf(t time.Time) Date { return dateInOwnZone(t.In(Zone)) }
 
+// dateInOwnZone returns the day of t in t's own location, without converting it to Zone.
 func dateInOwnZone(t time.Time) Date {
 	y, m, d := t.Date()
 	return Date{Year: y, Month: m, Day: d}

@@ -34,7 +34,7 @@ type Error struct {
 	Text string `json:"text"`
 }
 
-// Error returns the Chinese sentence.
+// Error returns e.Text, the Chinese message for the user.
 func (e *Error) Error() string { return e.Text }
 
 // ErrorCode returns the stable code, for callers that know only the interface.

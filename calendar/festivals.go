@@ -71,7 +71,7 @@ func statutoryDaysOf(year int) []statutoryDay {
 	return days
 }
 
-// checkFestivals returns an error that lists all statutory days which the table makes working days.
+// checkFestivals refuses a table that makes statutory days working days, and lists them. Years before 2008 pass; after 2060 all fail.
 func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	if t.Year < firstFestivals {
 		return nil

@@ -44,8 +44,8 @@ func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
 	return merged
 }
 
-// countHoursForward fills in the end and the ledger of a forward deadline in hours. Hours run from the stated moment and through days
-// off (Civil Code, 民法典, art. 201); the exact spans of the pauses do not count.
+// countHoursForward sets Due, Day and the ledger of a forward deadline in hours; an unended pause makes it Open. Hours run from the
+// stated moment and through days off (Civil Code, 民法典, art. 201); the exact spans of the pauses do not count.
 func (c *Calendar) countHoursForward(d *Deadline) {
 	need := time.Duration(d.Rule.Period.N) * time.Hour
 	out := mergePauses(d.Anchor, d.Pauses)
@@ -123,7 +123,7 @@ func (d *Deadline) pauseReasonsBetween(from, to time.Time) string {
 	return strings.Join(reasons, "、")
 }
 
-// countedTime returns the time between from and to, less the spans.
+// countedTime returns the time between from and to that lies outside the pauses in out, which must not overlap.
 func countedTime(from, to time.Time, out []pauseSpan) time.Duration {
 	run := to.Sub(from)
 	for _, s := range out {

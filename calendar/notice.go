@@ -77,7 +77,8 @@ const (
 	maxHolidayDays = 366 // of one holiday
 )
 
-// readPassage adds the holiday of a passage, and a note for every date in the passage that it does not use.
+// readPassage adds a passage's holiday and notes its unused dates. A passage without a name, of another year, or tentative and
+// repeated or unreadable, goes to readOtherSentences instead.
 func (a *noticeParser) readPassage(p passage) error {
 	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.findHoliday(p.name) != nil {
 		a.readOtherSentences(p.sentences)
@@ -118,7 +119,7 @@ func (a *noticeParser) readOtherSentences(sentences []string) {
 	}
 }
 
-// findHoliday returns the holiday of that name, alone or joined with another; nil if there is none.
+// findHoliday returns the holiday already read that has that name, also within a joint name such as 国庆节、中秋节, or nil.
 func (a *noticeParser) findHoliday(name string) *section {
 	for _, s := range a.sections {
 		if s.name == name || slices.Contains(strings.Split(s.name, "、"), name) {
@@ -175,13 +176,13 @@ type section struct {
 	year          int
 	regional      bool
 	joined        bool   // 连休: the stated number of days may include a weekend
-	text          string // the sentences that order something
+	text          string // the binding sentences, without recommendations
 	mentions      []mention
 	off, work     []Date
 	pendingDays   []Date // days not yet declared off or worked
 	inRange       bool   // the next date ends a range
 	maybeOff      int    // how many pending days are followed by a word that may mean a day off
-	lastGroupSize int    // how many days the last words were about
+	lastGroupSize int    // how many days were last declared off or worked together
 }
 
 func (s *section) errorf(format string, args ...any) error {
@@ -191,7 +192,8 @@ func (s *section) errorf(format string, args ...any) error {
 // maxHolidayGap is how many days a further day off may lie from the holiday's others.
 const maxHolidayGap = 7
 
-// readSentences reads the sentences of a passage that are about this holiday, and returns the remaining ones.
+// readSentences reads this holiday's days into s up to the first unrelated sentence, and returns the sentences from there on. It
+// notes unused text in asides. It refuses a holiday without days off, a day neither off nor worked, and a distant day off.
 func (s *section) readSentences(sentences []string, asides *arrangement) (rest []string, err error) {
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
@@ -250,7 +252,7 @@ func (s *section) isUnrelated(sentence string) bool {
 	return otherFestival.MatchString(strings.ReplaceAll(name, s.name, "")) || s.isDistant(next.off[0], s.off)
 }
 
-// isDistant reports whether a day is too far from the others to be of the same holiday. Two holidays under one heading may lie apart.
+// isDistant reports whether day is more than maxHolidayGap days from all of others. It is false if s.name joins several holidays.
 func (s *section) isDistant(day Date, others []Date) bool {
 	return !strings.ContainsAny(s.name, "、和及与") &&
 		!slices.ContainsFunc(others, func(d Date) bool { return max(d.DaysUntil(day), day.DaysUntil(d)) <= maxHolidayGap })
@@ -258,7 +260,8 @@ func (s *section) isDistant(day Date, others []Date) bool {
 
 var otherFestival = regexp.MustCompile(`\p{Han}` + festivalEnd + `(?:$|[^假日])`)
 
-// readDays parses the dates in a sentence and records whether they are off or worked.
+// readDays adds a sentence's dates to s.off or s.work as the words after them say; undecided dates stay in s.pendingDays. It
+// refuses invalid dates, a stated total that does not match, and negations such as 不放假.
 func (s *section) readDays(body string) error {
 	body = offFirst.ReplaceAllString(body, "${1}放假$2")
 	for _, m := range noticeWord.FindAllStringSubmatch(body, -1) {
@@ -294,7 +297,7 @@ func (s *section) readDays(body string) error {
 	return nil
 }
 
-// takePendingDays appends the pending days to days and clears them. There may be none: «放假» recurs in «放假调休».
+// takePendingDays returns days plus s.pendingDays, which it clears. If there were any, it keeps their number in s.lastGroupSize.
 func (s *section) takePendingDays(days []Date) []Date {
 	if len(s.pendingDays) > 0 {
 		s.lastGroupSize = len(s.pendingDays)
@@ -307,7 +310,8 @@ func (s *section) takePendingDays(days []Date) []Date {
 // maxBreakDays is more days than a holiday ever had: a longer span is a mistake.
 const maxBreakDays = 31
 
-// addDay adds a matched date, or the range that it ends, to the pending days. A missing month is that of the previous date.
+// addDay adds the date in m, a match of noticeWord, or the range that it ends, to s.pendingDays. A missing year or month is that of
+// the last pending day. It refuses an invalid date, a wrong weekday, and a reversed or overlong range.
 func (s *section) addDay(m []string) error {
 	d := Date{Year: s.year}
 	if n := len(s.pendingDays); n > 0 {

@@ -119,7 +119,7 @@ const (
 	notePartly = "「%s」里有日期没有读入，请对照年历核对。"
 )
 
-// noteUnreadText adds a note that quotes a text which was not used, if the text contains a date.
+// noteUnreadText adds a note about an unused text if the text has a date. note is a format; its %s gets an excerpt around the date.
 func (a *arrangement) noteUnreadText(note, text string) {
 	at := anyDate.FindStringIndex(text)
 	if at == nil {

@@ -128,8 +128,8 @@ func splitPassages(text string) []passage {
 	return all
 }
 
-// headingInSentence finds a holiday's name within a sentence such as 「肉孜节3月20日放假」. It returns a new passage for that holiday,
-// with the text before and after the name. The passage has no name if there is none.
+// headingInSentence finds a holiday's name in a sentence such as 「肉孜节3月20日放假」. It returns a tentative passage for the holiday,
+// and the text before and after the name. If it finds no name, all results are empty.
 func headingInSentence(sentence string) (before string, p passage, body string) {
 	m := inlineHeading.FindStringSubmatch(sentence)
 	if m == nil || !strings.Contains(m[4], "放假") || advicePattern.MatchString(m[1]+m[3]) {

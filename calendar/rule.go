@@ -42,6 +42,7 @@ func Years(n int) Period { return Period{N: n, Unit: Year} }
 // String returns the period in Chinese, such as 15 个工作日.
 func (p Period) String() string { return formatAmount(p.N, p.Unit) }
 
+// formatAmount formats n units of time in Chinese, such as 15 个工作日.
 func formatAmount(n int, u Unit) string {
 	word := map[Unit]string{Hour: "小时", Day: "日", Workday: "个工作日", Month: "个月", Year: "年"}[u]
 	if word == "" {
@@ -133,8 +134,7 @@ func AtLeastBefore(p Period) Rule {
 	return Rule{Period: p, Direction: Before, Kind: Due, Roll: None}
 }
 
-// Publicity returns the rule "displayed for at least p" (公示不少于 n 日). It does
-// not roll: a display may end on a day off.
+// Publicity returns the rule "a notice is displayed for at least p" (公示不少于 n 日). The last day may be a day off.
 func Publicity(p Period) Rule {
 	return Rule{Period: p, Direction: After, Kind: MinPublicity, Roll: None}
 }
@@ -156,9 +156,8 @@ func (r Rule) withDefaults() Rule {
 	return r
 }
 
-// Validate refuses unknown words and combinations without a meaning with CodeRule
-// or CodePeriod: a backward deadline that rolls later, a forward one that rolls
-// earlier, hours that roll, clear days of a forward rule, a backward display.
+// Validate refuses an invalid period (CodePeriod), and with CodeRule an unknown Direction, Kind or Roll, a Roll against the
+// Direction or for hours, ClearDays in a forward rule or for hours, and a backward MinPublicity.
 func (r Rule) Validate() error {
 	if err := r.Period.Validate(); err != nil {
 		return err

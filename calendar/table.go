@@ -33,7 +33,7 @@ type Holiday struct {
 	Adjusted bool   `json:"adjusted,omitempty"` // 调休: other days are worked for it
 }
 
-// label is what the ledger prints for a day of the break.
+// label returns the note that a deadline's ledger shows for a day of this holiday, such as 国庆节放假（调休）.
 func (h Holiday) label() string {
 	if h.Adjusted {
 		return h.Name + "放假（调休）"
@@ -89,8 +89,8 @@ func decodeTable(data []byte) (YearTable, error) {
 
 var tableFields = []string{"year", "source", "version", "off", "work", "holidays", "name", "from", "through", "adjusted"}
 
-// checkFields refuses what the JSON decoder lets pass: a field given twice (the
-// last one would win) and a field in other letters (Off for off).
+// checkFields refuses invalid JSON, an unknown key, and what the decoder would accept: a repeated key, and a key in another letter
+// case (Off for off).
 func checkFields(data []byte) error {
 	type frame struct {
 		object bool
@@ -180,7 +180,7 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 	return t.checkHolidays(off)
 }
 
-// daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated.
+// daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated; field names the list in errors.
 func (t YearTable) daySet(field string, days []Date) (map[Date]bool, error) {
 	set := make(map[Date]bool, len(days))
 	for _, d := range days {
@@ -243,7 +243,7 @@ func (t YearTable) checkHolidays(off map[Date]bool) error {
 	return nil
 }
 
-// clone returns a table that shares nothing with t, its days in order.
+// clone returns a deep copy of t with its days and holidays sorted by date.
 func (t YearTable) clone() YearTable {
 	t.Off = slices.SortedFunc(slices.Values(t.Off), Date.Compare)
 	t.Work = slices.SortedFunc(slices.Values(t.Work), Date.Compare)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Left returns the time remaining at now, in the unit that people count in: working days, calendar days (also for
-// months and years) or hours.
+// Left returns the time remaining or overdue at now, in working days, calendar days (also for months and years) or hours. For a
+// paused (Open) deadline it returns what remained when the pause began.
 func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	l := Left{Unit: d.leftUnit(), Open: d.Open, Provisional: d.Provisional, Kind: d.Rule.Kind}
 	if d.Open {

@@ -47,7 +47,7 @@ func Transcribe(text []byte) (Transcript, error) {
 	return Transcript{Table: t, Notes: []string{}}, t.checkDays()
 }
 
-// checkDays refuses days that do not exist, belong to another year or come twice.
+// checkDays refuses a year outside 1900 to 2300, and days that do not exist, belong to another year or come twice in one list.
 func (t YearTable) checkDays() error {
 	if t.Year < firstYear || t.Year > lastYear {
 		return newError(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
@@ -125,6 +125,7 @@ func (a *arrangement) addHoliday(name string, off, work []Date) {
 	}
 }
 
+// toTranscript returns the gathered days as a sorted table with that source, and the notes. It refuses what checkDays refuses.
 func (a *arrangement) toTranscript(source string) (Transcript, error) {
 	t := YearTable{Year: a.year, Source: source, Off: a.off, Work: a.work, Holidays: a.holidays}
 	if err := t.checkDays(); err != nil {

@@ -35,7 +35,7 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	return nil
 }
 
-// checkFurtherAssignees validates the number of people named beside the first, and that nobody is named twice.
+// checkFurtherAssignees refuses more assignees than a.People, counting the first, and a person who is named twice.
 func (a Addressee) checkFurtherAssignees(first Holder, more []Holder) *Error {
 	if len(more) >= max(a.People, 1) {
 		return Errorf(Invalid, "target.many", "最多选 %d 位。", max(a.People, 1))

@@ -21,7 +21,7 @@ type Amendment struct {
 	ByAgent bool
 }
 
-// AmendmentOptions returns the answers of an amendment: make the change, with a reason, or leave everything as it is.
+// AmendmentOptions returns an amendment's two answers: make the change with a reason (its button says label), or abandon it.
 func AmendmentOptions(label string) []Option {
 	return []Option{
 		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入经过"},
@@ -90,7 +90,8 @@ func (d Snapshot) checkAmend(c Command) *Error {
 	return nil
 }
 
-// holdsSeat reports whether an actor holds a seat, as far as the snapshot knows the units of the case.
+// holdsSeat reports whether an actor has the seat's role in a unit that the seat allows. If d.Units is nil, only a seat at the
+// initiator restricts the unit.
 func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
 	case by.Role != seat.Role:
@@ -101,7 +102,7 @@ func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
-// isDecidersAgent reports whether by is a purchase agent who may open the amendment: see Amendment.ByAgent.
+// isDecidersAgent reports whether a.ByAgent is set and by is a purchase agent who holds an open task of a stage in a.During.
 func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 	return a.ByAgent && by.Role == PurchaseAgent && slices.ContainsFunc(d.Tasks, func(t TaskSnapshot) bool {
 		return t.Live && t.Added == "" && t.Holder.IsHeldBy(by) && slices.Contains(a.During, t.Stage.Name)

@@ -22,7 +22,7 @@ func (a AsOf) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, asOfKey{}, a)
 }
 
-// FormCommand returns the id of the command whose form must be read for a case; empty means the recorded form.
+// FormCommand returns the id of the command whose form AsOf.Context has selected for a case, or "" to read the recorded form.
 func FormCommand(ctx context.Context, number string) string {
 	if a, ok := ctx.Value(asOfKey{}).(AsOf); ok && a.Case == number {
 		return a.Command

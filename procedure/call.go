@@ -38,7 +38,7 @@ type Awaited struct {
 	Fields  []AwaitedValue `json:"fields,omitempty"`
 }
 
-// Accepts reports whether a has every answer and field that other has, so that a system which was told other can answer a.
+// Accepts reports whether a has every answer and field of other, so that a reply written for other is also valid for a.
 func (a Awaited) Accepts(other Awaited) bool {
 	lacks := func(in []AwaitedValue) func(AwaitedValue) bool {
 		return func(v AwaitedValue) bool {

@@ -86,7 +86,7 @@ type Clock struct {
 	Speed int64     `json:"speed"`
 }
 
-// RealClock returns the identity mapping.
+// RealClock returns the Clock of production, in which case time equals engine time.
 func RealClock() Clock { return Clock{Speed: 1} }
 
 // Case converts engine time to case time.
@@ -193,7 +193,7 @@ func (h Holder) EscalationTitle() string {
 	return h.Title()
 }
 
-// IsHeldBy reports whether the actor may act for the holder: has its post, or is or represents its named person.
+// IsHeldBy reports whether the actor has the holder's post, or is or represents its named person. A buyer may act for its agent.
 func (h Holder) IsHeldBy(a Actor) bool {
 	if h.User != "" {
 		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice // the buyer may do its agent's tasks

@@ -23,7 +23,7 @@ type Cleaner interface {
 	Enter(row Registered)
 }
 
-// Run executes the cleanup. why is the reason given in the notice of a new list version.
+// Run voids the poll, removes the list items and writes the register rows, as far as u asks. why is for the new list's notice.
 func (u Cleanup) Run(c Cleaner, why string) {
 	if u.Poll {
 		c.VoidPoll()

@@ -138,7 +138,7 @@ type CalendarNews struct {
 	Version string `json:"version"` // of the calendar in force
 }
 
-// UnmarshalJSON decodes both the object and the bare year of earlier releases.
+// UnmarshalJSON decodes the JSON object. It also accepts the bare year that earlier releases sent, and yields the zero value.
 func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	var year int
 	if json.Unmarshal(raw, &year) == nil {

@@ -331,7 +331,7 @@ const (
 	DropUnneeded  DropCause = "unneeded"   // any other: the stage goes on or ends without it
 )
 
-// Reason returns why the task was closed. It is empty for the zero value.
+// Reason returns the code of why the task was closed: Cause, or for events of earlier releases the code that Why stands for.
 func (d Dropped) Reason() DropCause {
 	if d.Cause == "" && d.Why != "" {
 		return formerDropCause(d.Why)
@@ -434,7 +434,7 @@ type Issued struct {
 	Text    string `json:"text"`
 }
 
-// NewEvent builds an event with a JSON payload. It panics if the payload cannot be encoded, which is a programming error.
+// NewEvent builds an event with a JSON payload; command is the id of the command that caused it. It panics if encoding fails.
 func NewEvent(kind EventType, at time.Time, by Actor, command string, payload any) Event {
 	b, err := json.Marshal(payload)
 	if err != nil {

@@ -296,7 +296,7 @@ func describeMove(e Event, p Moved) string {
 	return text + "。"
 }
 
-// citeBasis returns the sentence that cites a legal basis. It has no brackets, because citations have their own.
+// citeBasis returns the sentence that cites a legal basis (依据：…。), or "" if the basis has no text.
 func citeBasis(b Basis) string {
 	if b.Text == "" {
 		return ""

@@ -2,7 +2,7 @@ package procedure
 
 import "slices"
 
-// CheckArguments validates the arguments of a command that May has allowed: the target stage, the assignee, the duration.
+// CheckArguments validates the stage, assignee, days and other arguments of a command that May allowed, and refuses a stale form.
 func (d Snapshot) CheckArguments(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
@@ -77,6 +77,7 @@ func (t TaskSnapshot) checkReturnArguments(c Command) *Error {
 	return nil
 }
 
+// checkTarget refuses a command whose Target names no post or person, or is the task's holder or the actor.
 func (t TaskSnapshot) checkTarget(c Command) *Error {
 	h := c.Target
 	switch {

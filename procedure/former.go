@@ -2,7 +2,7 @@ package procedure
 
 import "strings"
 
-// formerDropCause returns the cause that the words of an earlier release stand for. Those releases recorded no code.
+// formerDropCause converts the Chinese reason for closing a task, which is all that earlier releases recorded, to its DropCause.
 func formerDropCause(why string) DropCause {
 	switch {
 	case why == "逾期未反馈":

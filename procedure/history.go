@@ -100,6 +100,7 @@ func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) 
 	return nil
 }
 
+// decodePayload returns the typed payload of an event that History.Fold passes on, and nil for all other event types.
 func decodePayload(e Event) (any, error) {
 	switch e.Type {
 	case CaseStarted:

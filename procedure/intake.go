@@ -176,7 +176,7 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Sources: pack.Local, Facts: raw}, nil
 }
 
-// Period returns the length of a span: from p.Figures, which Under sets, or else from the embedded rule pack. known is false if
+// Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known is false if
 // the pack has no such figure, or the length depends on the case.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	n, applied := p.Figures[span.Figure]
@@ -196,7 +196,7 @@ func Figures(pack rules.Pack) map[string]int64 {
 	return m
 }
 
-// PreviewList returns the preview of the notice of a list version that has no number yet.
+// PreviewList returns a preview, without Changes, of the notice of a new list version. why is its reason, more an optional last line.
 func PreviewList(why, more string) ListPreview {
 	view := ListPreview{Changes: []ItemChange{}, Title: "社区工作清单变更公告", Text: "清单新版自公布之日起施行。" + why + "。"}
 	if more != "" {

@@ -35,8 +35,8 @@ func (s Set) Covers(o Set) bool {
 // for each unit, and the `every` line that gives it one for each period. The zero value has neither.
 type Scope struct{ Units, Periods string }
 
-// SharedSet returns set with its unit only if both scopes have the same `each` line, and with its period only if both have the
-// same `every` line.
+// SharedSet returns set with its unit only if both scopes lie in the same per-unit loop (`each`) of a definition, and with its
+// period only if both lie in the same per-period loop (`every`).
 func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
@@ -47,7 +47,7 @@ func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	return shared
 }
 
-// IsWithin reports whether s has every repeating line that other has, so that a set of s selects exactly one row of other.
+// IsWithin reports whether s lies inside every loop (`each`, `every`) of other, so that a Set of s selects one row of other.
 func (s Scope) IsWithin(other Scope) bool {
 	return cmp.Or(other.Units, s.Units) == s.Units && cmp.Or(other.Periods, s.Periods) == s.Periods
 }
@@ -106,7 +106,7 @@ func putRows(form jsonObject, table string, rows []jsonObject) {
 	}
 }
 
-// editObject applies change to a JSON object. Any other value is returned unchanged, and Write refuses it.
+// editObject decodes a JSON object, applies change and encodes the result. It returns any other JSON value unchanged.
 func editObject(raw json.RawMessage, change func(form jsonObject)) json.RawMessage {
 	var form jsonObject
 	if json.Unmarshal(raw, &form) != nil || form == nil {
@@ -162,8 +162,8 @@ func (p Procedure) findTable(name string) *Table {
 	return nil
 }
 
-// OwnValues returns, by field, what the tables of a stored form hold for one unit and period (set) as a stage reads it: the
-// stage's own fields, and those of earlier stages under the same repeating lines.
+// OwnValues returns, by field, the values in a stored form's tables that a stage sees for one unit and period (set): its own
+// fields, and those of earlier stages in the same or an enclosing loop.
 func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[string]json.RawMessage {
 	at, _ := p.Stage(stage)
 	form, own := decodeObject(stored), jsonObject{}
@@ -257,12 +257,12 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 	return whole, part
 }
 
-// isIdentical is like isSameValue, but a zero differs from an absent field.
+// isIdentical reports whether two JSON values of the field are equal by isSameValue, and are both present or both absent.
 func (f formField) isIdentical(a, b json.RawMessage) bool {
 	return f.isSameValue(a, b) && (a == nil) == (b == nil)
 }
 
-// columns returns the cells that name a set in its row.
+// columns returns the set's unit and period as the cells of a table row, and omits an empty one.
 func (s Set) columns() jsonObject {
 	raw, _ := json.Marshal(s) // two strings
 	return decodeObject(raw)

@@ -12,7 +12,7 @@ type TimeLeft struct {
 	Tone Tone   `json:"tone"`
 }
 
-// FormatTimeLeft formats the remaining time in the deadline's unit: 还剩 3 个工作日（暂定）. card is the task's current card.
+// FormatTimeLeft returns the text and colour of the time left or overdue: 还剩 3 个工作日. card is CardYellow, CardRed or "".
 func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	said := TimeLeft{Text: "还剩 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
 	switch {

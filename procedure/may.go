@@ -57,7 +57,7 @@ func (p Procedure) Posts(a Action) []Role {
 	return nil
 }
 
-// bearerRole returns the role that takes on the work (see Procedure.Bears), or "".
+// bearerRole returns the role of the post that accepts the work and may later complain of extra demands (Procedure.Bears), or "".
 func (p Procedure) bearerRole() Role {
 	if p.Bears == nil {
 		return ""

@@ -158,8 +158,8 @@ func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	return nil
 }
 
-// checkRepair validates an operator's return, escalation or extension of a task. None of them moves the case forward, because an
-// operator may not take a legally required step for its holder.
+// checkOperatorAction refuses an operator's return, escalation or extension that the task does not allow now. None of them moves
+// the case forward, because an operator may not take a legally required step for its holder.
 func (d Snapshot) checkRepair(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
@@ -200,8 +200,8 @@ func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	return nil
 }
 
-// checkTakeBack returns why the actor cannot take back the answer to a task (撤回), or nil. It can be taken back until a later
-// holder has acted. Co-signers of the same round, earlier signers and holders on parallel lanes do not count as later.
+// checkTakeBack returns why the actor cannot take back an answer (撤回), or nil. Its author can until a later holder has acted,
+// unless it is binding or an added signer's. Co-signers, earlier signers and holders on parallel lanes do not count as later.
 func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {
@@ -243,7 +243,7 @@ func errLaterHolderActed(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
-// MayRead returns nil if the actor may mark a copy (抄送) as read, which is the only action on a copy.
+// MayRead returns nil if c marks a copy (抄送) as read, its actor is the copy's recipient to, and the case is open; else the refusal.
 func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	switch {
 	case !d.State.Open():

@@ -54,8 +54,8 @@ func (p Posted) WithFacts(facts any) Posted {
 // Blocks returns the body of a notice that is being published: its blocks, or else its text as paragraphs.
 func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
 
-// Recorded returns the notice of event e as it was published: with its whole body, its facts, and the names that the units had then.
-// Its Text remains the workflow's part, and the event's Note is the plain text of the rest.
+// Recorded returns the notice with the full body, facts and unit names stored in its event e; a repeated display stays unchanged.
+// Text holds only what the workflow wrote: the plain text of what Intake.WriteNotice added is in e.Note.
 func (p Posted) Recorded(e Event) Posted {
 	var r NoticeRecord
 	if !e.Actor.IsSystem() || json.Unmarshal(e.Fields, &r) != nil {

@@ -15,7 +15,7 @@ type Overdue struct {
 	By  *Holder   `json:"by,omitempty"` // the holder when the period ran out; nil: there was none
 }
 
-// remark returns the event log's remark on the earlier delay; empty if o is nil.
+// remark returns the log's sentence that the stage was overdue before the task reached its holder, or "" if o is nil.
 func (o *Overdue) remark() string {
 	switch {
 	case o == nil:

@@ -15,8 +15,8 @@ const AnyOwnRole Role = "own."
 // OwnLevels returns the levels that a district can give to a post.
 func OwnLevels() []Level { return []Level{Community, Street, Department} }
 
-// OwnRole returns the role code for a new post that a district defines. It is numbered if it would equal one in taken, since a
-// renamed post keeps the code of its first title.
+// OwnRole returns the role code for a new post that a district defines: own.street.出纳. If taken has that code, it adds a number,
+// since a renamed post keeps the code of its first title.
 func OwnRole(level Level, title string, taken []Role) Role {
 	role := Role(fmt.Sprintf("%s%s.%s", AnyOwnRole, level, title))
 	for n := 2; slices.Contains(taken, role); n++ {

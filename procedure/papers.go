@@ -12,7 +12,7 @@ type Paper struct {
 	ID    string `json:"id"`
 }
 
-// Attachments returns the attachments that a form's fields name, ordered by field. An unreadable form has none.
+// Attachments returns the files named in the form of a definition, by field. Built-in procedures and unreadable forms have none.
 func (p Procedure) Attachments(form json.RawMessage) (papers []Paper) {
 	var ui struct{ Widgets map[string]string }
 	var fields map[string]json.RawMessage

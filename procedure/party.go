@@ -99,7 +99,7 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 	return ""
 }
 
-// MustRecuse returns the refusal for an actor who is a party. subject is 您, or the person represented.
+// MustRecuse returns the refusal for a party who acts. subject is 您 or the person represented, why is from Recusal.Reason.
 func MustRecuse(subject, why, stage string) *Error {
 	return Errorf(Forbidden, "task.recused", "%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。", subject, why, stage)
 }
@@ -114,8 +114,8 @@ func TargetRecused(h Holder, why, stage string) *Error {
 // stages that judge the election, as they would be if the community had filed it.
 const Electing PartyKind = "electing"
 
-// ElectingIn returns a community's staff as a party to the case, of kind Electing. It returns nil for "": the community is then
-// the applicant.
+// ElectingIn returns the staff of the community that holds an election as a party of kind Electing. It returns nil for an empty
+// code, which callers pass if the community itself is the applicant.
 func ElectingIn(community string) []Party {
 	if community == "" {
 		return nil

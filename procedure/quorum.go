@@ -44,5 +44,5 @@ func ListUnits(codes ...string) UnitList { return UnitList(strings.Join(codes, "
 // Codes returns the codes in their order.
 func (l UnitList) Codes() []string { return strings.Fields(string(l)) }
 
-// CanGrow reports whether a later appointment can add holders to the seat.
+// CanGrow reports whether a later appointment can add holders: the seat asks all units of a district, or everyone in a post.
 func (s Seat) CanGrow() bool { return s.Where == AtDistrict || s.Everyone }

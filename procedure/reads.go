@@ -71,7 +71,7 @@ type List struct {
 	Items   []ListItem
 }
 
-// ItemsOn returns the items valid on a day, in the form that rules.Match takes.
+// ItemsOn returns the items that have not expired by day, including those that start later, in the form that rules.Match takes.
 func (l List) ItemsOn(day calendar.Date) []rules.Item {
 	items := make([]rules.Item, 0, len(l.Items))
 	for _, item := range l.Items {

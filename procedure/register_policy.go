@@ -47,9 +47,9 @@ func (c Column) LooksPersonal() bool {
 	return c.Private || c.Type == FieldPhone || personalTitle.MatchString(c.Title) || slices.ContainsFunc(c.Columns, Column.LooksPersonal)
 }
 
-// WithDefaults returns the entry with Readers and Key filled in where its definition has chosen none. Only the registers of the
-// templates are open to the district, and only while no column looks personal. Only rows that are named after a thing are merged
-// by name. The key depends on the first column alone, which all entries of a row have.
+// WithDefaults fills in an empty Key and Readers. Key is KeyName if the first column, which all entries of a row have, names a
+// thing and not a person, and otherwise KeyCase. Readers is ReadersDistrict if such an entry belongs to a built-in template's
+// register and no column looks personal, and otherwise ReadersCase.
 func (p Registered) WithDefaults() Registered {
 	if len(p.Columns) == 0 {
 		return p

@@ -70,7 +70,7 @@ func (r Role) Title() string {
 	return string(r)
 }
 
-// GrantableRoles returns the roles that an administrator can grant: Roles, and those that prepare, read or act for a buyer.
+// GrantableRoles returns the roles that an administrator can grant: Roles, Assistant, the two reader roles and PurchaseAgent.
 func GrantableRoles() []Role {
 	return append(Roles(), Assistant, UnitReader, DistrictReader, PurchaseAgent)
 }
@@ -88,7 +88,7 @@ func Roles() []Role {
 		Witness, ElectionCommittee, GridWorker, StreetParty, Organisation, Hotline, Operator, Admin, Auditor}
 }
 
-// Level returns the level of the units that have such a post.
+// Level returns the level of the units that have such a post. It is Department for an unknown role, or one held at any level.
 func (r Role) Level() Level {
 	switch r {
 	case CommunityDirector, PartySecretary, OwnersCommittee, Witness, ElectionCommittee, GridWorker:

@@ -61,8 +61,8 @@ type Seating struct {
 	Above     Seat // the stage's EscalateTo
 }
 
-// Check reports whether a holder's post is vacant. why is the reason for recusal if all its users are recused, and "" otherwise.
-// postUnit is the unit of the task's post.
+// Check reports whether nobody holds h's post. why is the reason for recusal if h's unit or all its users are recused, or else "".
+// postUnit is the unit of the post for which the task was opened; it can differ from h.Unit if h is a substitute.
 func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
 	if h.User == "" { // the unit itself may be the party, whoever works there
 		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
@@ -148,5 +148,5 @@ func (h Holder) IsSame(o Holder) bool {
 	return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User
 }
 
-// IsCosigned reports whether each seat is signed by a different person.
+// IsCosigned reports whether several holders must agree (All, InTurn or ByQuorum), so that one person may not sign for two.
 func (s Sign) IsCosigned() bool { return s == All || s == InTurn || s == ByQuorum }

@@ -45,14 +45,14 @@ const (
 type Situation struct {
 	Now    time.Time
 	State  CaseState
-	Ending string      // the words of the procedure for how a case has ended; empty: the common ones
+	Ending string      // the procedure's own label of the final state; empty: the default label
 	Result string      // the outcome's sentence, if the case has ended
 	Closed *time.Time  // when the case ended; nil while it is open
 	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
 	Waits  []Waiting   // waits that have no task
 	Pause  *Standing   // a paused clock of the case
 	Still  *Suspension // set if the whole case is suspended
-	AtOnce bool        // it has taken effect when it was filed: others only take note
+	AtOnce bool        // the case took effect when it was filed; its tasks only acknowledge that
 }
 
 // Suspension records that an operator has suspended a case (挂起), and why.
@@ -175,6 +175,7 @@ func (s Situation) describeEnded() Sentence {
 	return w.plain("。").build(ToneDone)
 }
 
+// describe returns the status of a paused clock: whom or what the case waits for, since when, and the time left afterwards.
 func (p *Standing) describe(now time.Time) Sentence {
 	w := sentenceBuilder{}.plain("已暂停计时：")
 	switch {
@@ -241,8 +242,8 @@ func (s Situation) describeOpenTasks() Sentence {
 	return w.plain("。").build(tone)
 }
 
-// describeOtherTasks counts the open tasks that the sentence has not named. If they are one other stage's, one for each unit, it
-// names that stage.
+// describeOtherTasks returns a clause that counts rest, the open tasks not yet mentioned, or "" if there are none. The clause
+// names their stage if they all belong to one stage other than first's, each in a different unit.
 func describeOtherTasks(first Pending, rest []Pending) string {
 	units := map[string]bool{}
 	for _, p := range rest {
@@ -259,7 +260,7 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
-// describeLate says that the holders of all are late with first's stage, by how much, and to whom that was escalated.
+// describeLate starts a sentence saying that the holders of the tasks in all are late, with the delay and escalation of task first.
 func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	w := sentenceBuilder{}.plain("已超期：")
 	if first.Card == CardRed {
@@ -279,7 +280,7 @@ func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	return w
 }
 
-// describeDue appends to w the holders of all, what they must do, and first's deadline with the time left.
+// describeDue appends to w the holders of the tasks in all, then the duty, deadline and time left of the task first.
 func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) sentenceBuilder {
 	w = w.addHolders(all).plain(" " + first.Does)
 	if first.Blocked {
@@ -360,7 +361,7 @@ func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) senten
 	return w.plain("，预计 ").strong(day.Seen(now)).plain(" 前")
 }
 
-// addHolders names the first two holders, and counts all if there are more.
+// addHolders appends the names of the first two tasks' holders, followed by the total number if there are more.
 func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 	const named = 2
 	for i, p := range all {

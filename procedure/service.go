@@ -28,8 +28,8 @@ func ServiceSeat(code string) Seat {
 	return Seat{Role: Service, Where: AtDistrict, User: ServiceUser(code)}
 }
 
-// AllowsServiceAccounts reports whether a service account can be allowed to start the procedure: a definition, or an application of a department's
-// clerk. To start an election, a vote or a purchase is a decision of people.
+// AllowsServiceAccounts reports whether a service account may be authorised to start the procedure. It must be defined as data or
+// be filed by a department's clerk, and not be a child procedure. Only people may start an election, a vote or a purchase.
 func (p Procedure) AllowsServiceAccounts() bool {
 	return !p.Child && (p.Definition != "" || p.Initiator == DepartmentClerk)
 }

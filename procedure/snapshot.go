@@ -39,7 +39,7 @@ type TaskSnapshot struct {
 	Task    string
 	Lane    string // its parallel branch, as Opened.Lane; empty: not recorded
 	Parent  string // the task it was added to
-	Added   string // before, after
+	Added   string // "before" or "after": when the added signer signs, relative to Parent
 	Stage   Stage
 	Options []Option // its answers, as they were offered
 	Round   int64    // equal within a round, greater for a later round
@@ -89,7 +89,7 @@ func (t TaskSnapshot) Answers() []Option {
 	return t.Options
 }
 
-// IsParallelTo reports whether t runs in parallel to o: neither on o's lane nor on one below it.
+// IsParallelTo reports whether t's lane is neither o's lane nor nested in it. It is false if either lane was not recorded.
 func (t TaskSnapshot) IsParallelTo(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }

@@ -208,10 +208,10 @@ type Option struct {
 	Opens *Prefill `json:"opens,omitempty"`
 }
 
-// IsCallBack reports whether the answer says what the resident thinks of the result (回访).
+// IsCallBack reports whether the answer is the resident's rating of the result in a follow-up call (回访).
 func (o Option) IsCallBack() bool { return o.Resident != "" && !o.Applicant }
 
-// TakesForm reports whether the answer comes with the form, at a stage that writes it.
+// TakesForm reports whether the user sends the case's form with this answer, provided that the stage edits the form.
 func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
 // IsPlainForward reports whether the answer moves the case forward and needs no further input.
@@ -227,7 +227,7 @@ func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	return s.Unit()
 }
 
-// Unit returns the unit in which the stage's deadline counts: working days if it has no period of its own.
+// Unit returns the time unit in which the stage's deadline counts. It is working days if the stage has no period of its own.
 func (s Stage) Unit() calendar.Unit {
 	if s.Within == nil {
 		return calendar.Workday

@@ -19,7 +19,8 @@ func NormalizeText(text string) string {
 	return NormalizeLines(text)
 }
 
-// normalizeRune is a mapping for strings.Map. It keeps the joiners and variation selectors, which emoji and some scripts need.
+// normalizeRune maps rare line separators to LF, and returns -1 (drop) for soft hyphens, zero-width spaces, the BOM and bidi
+// controls. It keeps joiners and variation selectors, which emoji and some scripts need.
 func normalizeRune(r rune) rune {
 	switch r {
 	case '\v', '\f', '\u0085', '\u2028', '\u2029':

@@ -34,7 +34,7 @@ type Timetable struct {
 }
 
 // Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step begins: 09:00
-// on that last day, or from if the stage has no period.
+// on that last day, or from if the stage has no period. An error is stored in t.Err, after which nothing is appended.
 func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Time {
 	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Under(t.Sources).Basis}
 	end := from

@@ -81,8 +81,8 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	return d, nil
 }
 
-// datesAfter returns the dates of a vote on the chosen days. The notice stays up until voting begins. If the days begin within the notice's
-// minimum period, because it is published later than planned, both move by the same number of days.
+// datesAfter returns the dates of a vote on the chosen days; notice is the end of the notice's minimum period. The notice stays
+// up until voting begins. If voting would begin within that period, its first and last day are postponed by the same amount.
 func (v VotingDays) datesAfter(notice calendar.Deadline) Dates {
 	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
 		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: notice.CalendarVersion}

@@ -13,7 +13,7 @@ type Work struct {
 	Until       string   `json:"until,omitempty"` // civil day; none for what goes on
 }
 
-// ApplyTo returns item with the work's content, first day, conditions and communities filled in.
+// ApplyTo returns item with the work's content, first day, conditions and communities, and with its department if that is set.
 func (w Work) ApplyTo(item ListItem) ListItem {
 	item.Part, item.Start, item.Conditions, item.Communities = w.Content, w.From, w.Conditions, w.Communities
 	item.Department = cmp.Or(w.Department, item.Department)

@@ -17,10 +17,10 @@ type Written struct {
 	Refused []Finding // values out of bounds, and forbidden changes, which Form does not contain
 }
 
-// Write returns the current form, old, with the form that comes with an answer to a stage applied to it. It stores nothing. A
-// field that the stage writes takes the value that was sent, and is cleared when none was. Any other field keeps its value, and an
-// attempt to change it is listed in Refused. The exception is a field that a later stage fills in afresh each time: it is cleared
-// when a stage that is repeated leaves it out.
+// Write merges sent, the form that comes with an answer to a stage, into old, the current form. It stores nothing. A field that
+// the stage may edit takes the sent value, or is cleared if none was sent. Other fields keep their values, and attempts to change
+// them are listed in Refused; but an omitted field of a later stage is cleared if that stage is Anew or p is defined as data.
+// An unknown field with a new value is an error.
 func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
 	var was, form map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {
@@ -104,7 +104,7 @@ func (p Procedure) ignoredFields() []string {
 	return p.Computed
 }
 
-// readOnlyFinding returns the finding that refuses the change of a field and says where it can be made.
+// readOnlyFinding returns the finding that refuses a change to field, and says why. later means that a later stage fills it in.
 func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) Finding {
 	title := schema.Properties[field].Title
 	f := Finding{Level: Block, Code: "form.fixed", Field: field}
@@ -125,13 +125,13 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	return f
 }
 
-// isSameValue reports whether a submitted value equals the stored one. The default also equals an empty field.
+// isSameValue reports whether sent equals the stored value, was. If was is empty, the field's default counts as equal too.
 func (f formField) isSameValue(was, sent json.RawMessage) bool {
 	old, value := decodeContent(was), decodeContent(sent)
 	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(decodeContent(f.Default), value)
 }
 
-// decodeContent decodes a JSON value for comparison. Absent, null, false, zero and empty values become nil, at any depth.
+// decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become nil, at any depth.
 func decodeContent(raw json.RawMessage) any {
 	var v any
 	d := json.NewDecoder(bytes.NewReader(raw))

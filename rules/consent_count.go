@@ -98,9 +98,9 @@ type Roll struct {
 	Total    Weight      `json:"total"`
 }
 
-// CountRoll groups the units into voting heads. By owner one exclusive unit is one head with its area, but all units of
-// the developer together are one head, and so are all units of one buyer (最高法建筑物区分所有权解释 arts 8 and 9). By
-// household or resident every line is one head without area. The order of the units makes no difference.
+// CountRoll validates the units, in any order, and groups them into voters (heads). By owner, each unit is one head with its area,
+// but all units of the developer are one head, and so are all units of one buyer (最高法建筑物区分所有权解释 arts 8 and 9); o may
+// exclude parking. By household or resident, each unit is one head without area. A roll with nothing to count is an error.
 func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	if o.Counting.Label() == "" {
 		return Roll{}, newError(CodeRollOptions, "计票单位 %.60q 无效", o.Counting)

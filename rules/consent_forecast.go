@@ -60,7 +60,7 @@ type Need struct {
 //     nobody else votes, consent when every open entry votes no: then the moving
 //     denominator, those who take part, has become the whole roll.
 //
-// For a rule that is not named it is sound, and where the silent follow the majority it may leave open what is decided.
+// For a custom rule it is never wrong, but if silent votes follow the majority it may report a decided vote as Open.
 func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	if err := r.checkTotals(t); err != nil {
 		return Forecast{}, err
@@ -138,7 +138,7 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 	return needs
 }
 
-// shortfall returns how far have is below least: 0 if it is not, and Unreachable if least is.
+// shortfall returns least minus have, or 0 if have is enough. It returns Unreachable if least is Unreachable.
 func shortfall(least, have int64) int64 {
 	if least == Unreachable {
 		return Unreachable
@@ -146,8 +146,8 @@ func shortfall(least, have int64) int64 {
 	return max(0, least-have)
 }
 
-// minAddedToPass returns the smallest k for which part+k of whole+k is OK, or Unreachable:
-// with k added to both sides, k×(Den−Num) must reach Num×whole − Den×part.
+// minAddedToPass returns the smallest k for which (part+k)/(whole+k) meets the ratio, or Unreachable if there is none. For that,
+// k×(Den−Num) must reach Num×whole − Den×part.
 func (r Ratio) minAddedToPass(part, whole int64) int64 {
 	if r.OK(part, whole) {
 		return 0

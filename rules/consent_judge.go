@@ -103,7 +103,7 @@ func Judge(r ConsentRule, t Totals) (Verdict, error) {
 	}, nil
 }
 
-// checkTotals refuses totals that r cannot judge.
+// checkTotals returns an error if r does not allow t's unit of counting, r's mode of silent votes is unknown, or t is inconsistent.
 func (r ConsentRule) checkTotals(t Totals) error {
 	if !r.Admits(t.Counting) {
 		return newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, t.Counting)

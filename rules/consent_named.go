@@ -10,8 +10,8 @@ func consentTest(m Measure, of Group, r Ratio) ConsentTest {
 	return ConsentTest{Key: "consent." + string(m), Measure: m, Part: Agreeing, Whole: of, Ratio: r}
 }
 
-// art278Tests returns the four tests of art. 278 of the Civil Code (民法典): two thirds take
-// part, and of those who take part the ratio agrees, in heads and in area.
+// art278Tests returns the four tests of art. 278 of the Civil Code (民法典): two thirds of the roll must take part, and the
+// share agree of the participants must vote yes, each measured in heads and in area.
 func art278Tests(agree Ratio) []ConsentTest {
 	return []ConsentTest{
 		quorumTest(Heads, AtLeast2of3), quorumTest(Area, AtLeast2of3),
@@ -24,12 +24,12 @@ func source278(text string) Source {
 	return Source{Article: "民法典第二百七十八条", Text: text, Tag: TextRead}
 }
 
-// sourceOf75PercentRule returns the source of the 75% rules: a policy article's advice, whose interpretation is a product default.
+// sourceOf75PercentRule returns a Source that attributes text to a policy article's advice, not a law, tagged as product default.
 func sourceOf75PercentRule(text string) Source {
 	return Source{Article: "政策文章的建议，不是法律规定；读法为本平台设定", Text: text, Tag: Default}
 }
 
-// ConsentRules returns the named rules, in the order in which screens offer them.
+// ConsentRules returns the built-in rules by which a poll can be judged, in the order in which screens offer them.
 func ConsentRules() []ConsentRule {
 	owner, everyUnit := []Counting{ByOwner}, []Counting{ByResident, ByHousehold, ByOwner}
 	participatingQuorum := quorumTest(Heads, MoreThanHalf)
@@ -85,7 +85,7 @@ func ConsentRules() []ConsentRule {
 	}
 }
 
-// FindConsentRule returns the named rule of that id.
+// FindConsentRule returns the rule of ConsentRules that has this id, or an error with CodeConsentRule.
 func FindConsentRule(id string) (ConsentRule, error) {
 	for _, r := range ConsentRules() {
 		if r.ID == id {

@@ -118,7 +118,7 @@ type ConsentRule struct {
 	Art278 bool `json:"art278"`
 }
 
-// Admits reports whether votes under r may be counted by c.
+// Admits reports whether r allows the unit of counting c: by owner, by household or by resident.
 func (r ConsentRule) Admits(c Counting) bool { return slices.Contains(r.Counting, c) }
 
 // WithSilent returns a copy of r that counts voters without a ballot as s says. It refuses an unknown mode.
@@ -141,8 +141,8 @@ func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 	return r, nil
 }
 
-// Notice returns the text to print on the notice of a vote: the rule, the unit of
-// counting, every test, and how silence counts.
+// Notice returns the text for a poll's notice: the rule, the unit of counting, every test and further condition, and how
+// non-voters count. It refuses a unit c that r does not allow.
 func (r ConsentRule) Notice(c Counting) (string, error) {
 	if !r.Admits(c) {
 		return "", newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, c)

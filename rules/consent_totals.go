@@ -31,8 +31,8 @@ func (t Totals) check() error {
 	return nil
 }
 
-// isPossible reports whether w can be a group of entries: by owner every head has at least
-// 0.01 m², otherwise nobody has any.
+// isPossible reports whether some voters of a roll could together have weight w. No number may be negative; when counting by
+// owner, each head needs at least 0.01 m² and area needs a head; otherwise the area must be 0.
 func (w Weight) isPossible(c Counting) bool {
 	if w.Heads < 0 || w.Area < 0 {
 		return false
@@ -57,9 +57,8 @@ func (t Totals) groups(s Silent) map[Group]Weight {
 	return map[Group]Weight{Everybody: t.All, Participants: participants, Agreeing: yes}
 }
 
-// leads reports whether one option is the majority that silent votes follow: more than
-// each other option in heads, and in area where area is counted. No rule says what
-// holds when the two disagree; then the silent follow nobody.
+// leads reports whether option exceeds each of others in heads and, when counting by owner, also in area. Under SilentFollows
+// non-voters join such an option. No rule says what holds when heads and area disagree, so then no option leads.
 func (t Totals) leads(option Weight, others ...Weight) bool {
 	for _, o := range others {
 		if option.Heads <= o.Heads || (t.Counting == ByOwner && option.Area <= o.Area) {

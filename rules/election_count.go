@@ -157,7 +157,8 @@ func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 	return ElectionValid, tests
 }
 
-// nextStep returns what must follow the valid ballot r: a re-vote, a second ballot, or nothing.
+// nextStep returns what follows the valid ballot r: a re-vote, nothing if all seats are filled, or else a second ballot. After a
+// second ballot, seats may stay vacant (NextMayRest) if the committee has its minimum size and a woman.
 func (e Election) nextStep(r ElectionResult) ElectionNext {
 	open := int64(0)
 	for _, o := range r.Offices {

@@ -9,9 +9,9 @@ import (
 // Short reports whether a contest has too few candidates: there must be more than seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill returns a second or repeated ballot e, updated from list, the election's current candidates. Withdrawn candidates are removed,
-// and the runners-up with the most votes replace them. A contest that still has too few candidates gets all of list's candidates for
-// its office who can still be elected.
+// Refill returns a copy of the second or repeated ballot e, updated from list, the election with its current candidates. It adds
+// list's women and relatives, and replaces withdrawn candidates by the runners-up with the most votes. A contest that still has
+// too few candidates gets all of list's candidates for its office who can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
 	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.areRelatives(p[0], p[1]) }))
@@ -59,6 +59,7 @@ func (e Election) isEligible(name string, o Office) bool {
 	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))
 }
 
+// hasName reports whether names contains name, compared by identity.SameName and not byte by byte.
 func hasName(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
 }

@@ -71,6 +71,7 @@ type figureReader struct {
 	err     error
 }
 
+// value returns the figure with this key. For a missing figure it returns 0 and sets f.err, unless that is set already.
 func (f *figureReader) value(key string) int64 {
 	n, ok := f.figures[key]
 	if !ok && f.err == nil {
@@ -79,7 +80,7 @@ func (f *figureReader) value(key string) int64 {
 	return n
 }
 
-// readOption returns the option whose index is the value of a figure.
+// readOption returns the option whose index is the value of figure key. Without one it returns the first, and f keeps an error.
 func readOption[T any](f *figureReader, key string, options ...T) T {
 	n := f.value(key)
 	if n < 0 || n >= int64(len(options)) {

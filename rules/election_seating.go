@@ -15,7 +15,8 @@ type seating struct {
 	err     error
 }
 
-// seatIncumbents seats the earlier holders of an office, unless this ballot has elected them or a relative to a higher one.
+// seatIncumbents seats the earlier holders of office o. Those who are elected to a higher office go to c.left instead, as do
+// those who are now barred (see isBarred) and were not members before a by-election.
 func (c *seating) seatIncumbents(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
@@ -47,8 +48,8 @@ func (c *seating) wasIneligible(name string) bool {
 	})
 }
 
-// isPassedOver reports whether a person has withdrawn or died and is not ranked. Such a person is never part of a re-vote,
-// whatever the local rule.
+// isPassedOver reports whether v, who has withdrawn or died, is left out of the ranking of passed, those with enough votes. It
+// is false for anybody else. Under RetiredKeepPlace such a person is left out only if tied for the last seats, to avoid a re-vote.
 func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 	if !hasName(c.e.Retired, v.Name) {
 		return false
@@ -116,8 +117,8 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	return r
 }
 
-// pickWinners returns those with the most votes for the seats; needsWoman requires a woman among them. If a re-vote is due, ok is
-// false and in holds only those who do not depend on it.
+// pickWinners returns the winners among passed, the sorted people with enough votes. needsWoman gives one seat to the best-placed
+// woman, or leaves it open if none passed. If a re-vote is due, ok is false and in holds only those who win whatever its result.
 func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
 	sure, tied := splitAtSeats(passed, seats)
 	women := filterVotes(passed, c.e.isWoman)
@@ -190,7 +191,8 @@ func (c *seating) familyOfFirst(people []Votes) []Votes {
 	return family
 }
 
-// seatCertain seats the winners whom no re-vote can affect: those without a relative among the people with enough votes.
+// seatCertain seats those of the winners in whom no re-vote can affect: they are not barred, and have no close relative among
+// passed, the people with enough votes.
 func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	for _, v := range in {
 		related := func(w Votes) bool { return c.e.areRelatives(v.Name, w.Name) }
@@ -200,8 +202,8 @@ func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	}
 }
 
-// takeRevote consumes the next re-vote, which must be among these people, and returns its sorted votes. If there is none, it
-// records the re-vote as due and returns false.
+// takeRevote consumes the next re-vote's sheet, which must list exactly these people, and returns its sorted votes. held is false
+// if no sheet is left, which records the re-vote as due in c.revote, or if a sheet is invalid, which sets c.err.
 func (c *seating) takeRevote(o Office, people []Votes, seats int64) (votes []Votes, held bool) {
 	due := Revote{Office: o, Seats: seats, Names: namesOf(people)}
 	if c.revote != nil || c.err != nil {

@@ -51,7 +51,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	return second, len(second.Contests) > 0
 }
 
-// runnersUp returns those who got votes for an office and can still be elected to it, in order of votes.
+// runnersUp returns the people on an office's count sheet, even with 0 votes, who can still be elected to it, most votes first.
 func (e Election) runnersUp(r OfficeResult) []Votes {
 	var stand []Votes
 	for _, t := range r.Tests {

@@ -56,7 +56,7 @@ func toFault(err error) Fault {
 	return Fault{Code: CodeElection, Text: err.Error()}
 }
 
-// firstError returns the first recording error. Faults that only void the vote are not errors.
+// firstError returns the first fault as an *Error, or nil. It skips faults marked Voids, whose numbers may be correctly recorded.
 func (f faults) firstError() error {
 	for _, fault := range f {
 		if !fault.Voids {

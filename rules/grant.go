@@ -2,8 +2,8 @@ package rules
 
 import "math/big"
 
-// Spread allocates a budget to ranked proposals (公益创投). In order of rank each gets what it asks for, until one scores below pass or
-// asks for more than is left. Those ranked after it get nothing, since a better score has priority. The amounts are indexed like ranked.
+// Spread allocates a budget in fen to ranked proposals (公益创投), and returns the amounts, indexed like ranked. Each gets what it
+// asks for, until one scores below pass points or asks for more than is left. That one and all ranked after it get nothing.
 func Spread(ranked []Scored, budget, pass int64) []int64 {
 	sums := make([]int64, len(ranked))
 	for i, r := range ranked {

@@ -123,8 +123,8 @@ func isMeasure(word string) bool {
 	return utf8.RuneCountInString(word) >= 3 && strings.ContainsRune(measureEnds, last)
 }
 
-// setsTarget reports whether the text in parts demands a numeric target for a metric, possibly under another name: 下载量不低于 500
-// and 下载 APP 达到 80% both do for 下载率.
+// setsTarget reports whether a text, given as its runs of letters and digits (parts), sets a target for the metric measure,
+// possibly under another name: 下载量不低于 500 and 下载 APP 达到 80% both do for 下载率.
 func setsTarget(parts []string, measure string) bool {
 	_, size := utf8.DecodeLastRuneInString(measure)
 	return containsFollowedBy(parts, measure[:len(measure)-size], func(rest string) bool {

@@ -76,8 +76,8 @@ func (l List) Validate() error {
 	return nil
 }
 
-// Active returns the items in force on the given day (2006-01-02). An item is in
-// force through its ValidUntil.
+// Active returns the items that have not expired on day (2006-01-02): ValidUntil is unset or not before day. It ignores Start,
+// so items whose work begins later are included.
 func Active(items []Item, day string) []Item {
 	return slices.DeleteFunc(slices.Clone(items), func(i Item) bool {
 		return i.ValidUntil != nil && *i.ValidUntil < day

@@ -39,16 +39,14 @@ var generalWords = []string{"协助", "社区", "居民", "工作", "开展", "�
 // written.
 var negations = []string{"不含", "不包含", "不包括", "不涉及", "不要求", "不设"}
 
-// Match compares a matter with the items and returns the hits, the best first;
-// equal ones stay in the order of the items. An item is hit when the text contains
-// one of its keywords, or at least 60 of 100 of the two-character groups of its
-// title. Width, case, spaces and punctuation make no difference. A Negative item
-// is also hit by the words of its title, see Keywords, and by a target for a measure
-// that it forbids, whatever the measure is called.
+// Match compares text, which describes a piece of work, with the items of a task list. It returns the hits, the best first; equal
+// ones keep the order of items. An item is hit when text contains one of its keywords, or at least two and 60 % of its title's
+// character bigrams. Width, case, spaces and punctuation make no difference, and a word directly after a negation (不含) does not
+// count. A Negative item without keywords gets them from its title (see Keywords). A Negative item is also hit by a target for
+// a metric that it forbids, whatever the metric is called.
 //
-// The result depends on its arguments alone. A hit on a Negative item blocks the
-// matter; a hit on another item says that it may already be on the list, and a
-// person decides.
+// The result depends on the arguments alone. A hit on a Negative item blocks the work; a hit on another item says that the work
+// may already be on the list, and a person decides.
 func Match(items []Item, text string) []Hit {
 	parts := splitIntoRuns(text)
 	groups := bigramSet(parts)
@@ -154,7 +152,8 @@ func decisiveWords(item Item) []string {
 	return words
 }
 
-// containsAffirmed reports whether the joined runs of a text contain key at least once without a negation directly before it.
+// containsAffirmed reports whether the joined runs of a text contain key without a negation directly before it. A metric's name
+// does not count where its last character begins another word: 关注数 in 关注数据安全.
 func containsAffirmed(parts []string, key string) bool {
 	last, _ := utf8.DecodeLastRuneInString(key)
 	return containsFollowedBy(parts, key, func(after string) bool {

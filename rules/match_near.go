@@ -10,9 +10,9 @@ import (
 // maxNear is how many near items Lookup returns for a text that describes work.
 const maxNear = 5
 
-// Lookup returns what Match returns, followed by the items that are only near (Hit.Near), the nearest first. An item is near when its
-// title or keywords share a distinctive phrase with the text or use a synonym of one of its words, or when it contains every word of the
-// text, as a search finds it. A near item decides nothing: it is shown for a person to judge.
+// Lookup searches items for text. It returns the hits of Match, then the items that contain every word of text, then those whose
+// title or keywords share a distinctive phrase or a synonym with it, the closest first. The last group has at most maxNear items
+// besides Negative ones. Hits of the last two groups are marked Near: they decide nothing, and are shown for a person to judge.
 func Lookup(items []Item, text string) []Hit {
 	hits := Match(items, text)
 	matched := map[string]bool{}
@@ -53,7 +53,7 @@ func containsAllTerms(item Item, terms []string) bool {
 	return len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) })
 }
 
-// nearHit returns a near hit if the item's title or keywords share a distinctive phrase or a synonym with the tokens of a text.
+// nearHit returns a Hit marked Near if the item's title or keywords share a distinctive phrase or a synonym with the tokens given.
 func nearHit(item Item, given []string) (Hit, bool) {
 	own := tokenize(splitIntoRuns(item.Title + " " + strings.Join(item.Keywords, " ")))
 	h := Hit{Item: item, Near: true}

@@ -143,7 +143,7 @@ func parseEmbedded(id string) (Pack, error) {
 	return Parse(raw)
 }
 
-// Parse parses a pack file. Its base must be an embedded pack.
+// Parse parses and validates a pack file, and adds the figures of its base, which must be an embedded pack.
 func Parse(raw []byte) (Pack, error) {
 	p, err := parsePack(raw)
 	if err != nil || p.Base == "" {
@@ -171,6 +171,7 @@ func IDs() []string {
 	return ids
 }
 
+// parsePack parses and validates a pack file, without adding the figures of its base.
 func parsePack(raw []byte) (Pack, error) {
 	var p Pack
 	if err := decodeStrict(raw, &p); err != nil {

@@ -89,7 +89,7 @@ func (f Figure) Range() (least, most int64) {
 	return least, most
 }
 
-// checkSetting returns an error if the district may not apply s to the inherited figure f.
+// checkSetting refuses the setting s if the inherited figure f is not editable, or if the value is outside its range.
 func (d District) checkSetting(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
@@ -109,7 +109,7 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	return nil
 }
 
-// boundText formats a lower or upper bound with the figure's unit, for use after Chinese text.
+// boundText formats a lower or upper bound with the figure's unit, and with a space before a leading digit. 0 has no unit.
 func (f Figure) boundText(bound int64) string {
 	if bound == 0 {
 		return " 0"

@@ -58,13 +58,14 @@ const (
 	TenderThreshold = "tender_threshold"
 )
 
-// Limits returns the purchase limits for services of a pack of purchases.
+// Limits returns the purchase limit and the tender threshold for services in yuan. They are 0 if p is not the purchase pack.
 func (p Pack) Limits() Limits {
 	limit := p.Figures[PurchaseLimit]
 	return Limits{Kind: Services, Limit: limit.Value, Tender: p.Figures[TenderThreshold].Value, Source: limit.Source}
 }
 
-// applyProvince applies a province's rules, and its newest purchase limits for a budget level, to p. It modifies p's figures.
+// applyProvince sets p's figures, in place, to the rules of the province name and its newest purchase limits for a budget level.
+// It returns p with their sources in Local. An empty or unknown name applies only the national purchase limits.
 func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	layers, err := provinceLayers()
 	if err != nil {

@@ -24,7 +24,7 @@ func (s Sources) Cite(key string) string {
 	return PlatformDefault
 }
 
-// Note returns a parenthesis that names the local documents which set any of the figures, or "" if none does.
+// Note returns "（本地依据：…）" with the local documents that set the figures with these keys, or "" if there are none.
 func (s Sources) Note(keys ...string) string {
 	var articles []string
 	for _, key := range keys {

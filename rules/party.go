@@ -190,8 +190,8 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 	return ElectionValid
 }
 
-// findMajorities returns, in order of votes, those with more than half of the base and, under MajorityBoth, those with more than
-// half of those present only. It adds the comparisons to r.
+// findMajorities returns as elected those with the majority that Rule.Base requires. Under MajorityBoth, confirm holds those with
+// a majority only of the members present, not of all who should attend. Both are sorted by votes. It adds the comparisons to r.
 func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
 	for _, v := range s.Offices[0].Votes {
 		due, present := partyMajorityOfDue.evaluate(v.Name, v.For, e.Due), partyMajorityOfPresent.evaluate(v.Name, v.For, s.SignedIn)
@@ -223,8 +223,8 @@ func FewerSeats(agree, electors int64) ElectionTest {
 	return partyFewerSeats.evaluate("", agree, electors)
 }
 
-// BranchDecision returns the two tests of an ordinary decision of a Party branch: at least half of the due members attend, and more
-// than half of all due members, not only of those present, agree.
+// BranchDecision returns the two tests of an ordinary decision of a Party branch. due is the number of members who should attend
+// (应到会): at least half of them must be present, and more than half of them, not only of those present, must agree.
 func BranchDecision(due, present, agree int64) (attendance, decision ElectionTest) {
 	return branchAttendance.evaluate("", present, due), branchMajority.evaluate("", agree, due)
 }

@@ -76,7 +76,7 @@ func exceedsPercent(p, part, whole int64) bool {
 
 // PurchaseRule holds the legal and local figures for purchases: percentages, numbers of people and amounts.
 type PurchaseRule struct {
-	TenderWeight, TalksWeight, TalksWeightMost int64 // of the price among 100 points
+	TenderWeight, TalksWeight, TalksWeightMost int64 // bounds of the price's weight, out of 100 points
 	SmallLeast, SmallMost                      int64 // deduction from offers of small firms, in percent
 	Rounded                                    bool  // totals are rounded to two decimals before they are compared
 

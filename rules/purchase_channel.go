@@ -48,8 +48,8 @@ type ChannelChoice struct {
 	Article string    `json:"article"`
 }
 
-// ChooseChannel returns the procurement methods allowed for p. Several purchases of one item in one fiscal year count as one, so that nobody stays
-// below a limit by splitting (化整为零): the law forbids it for what must be tendered, and a sum that just reaches the figure counts as reaching it.
+// ChooseChannel validates p and returns the procurement methods that the limits l allow for it. To prevent splitting (化整为零), it
+// adds to p's budget the earlier purchases that countsWith accepts. A total that equals a limit counts as reaching it.
 func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error) {
 	if err := p.check(); err != nil {
 		return ChannelChoice{}, err
@@ -167,9 +167,9 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	return Reserve{Least: least, Small: atLeastPercent(r.ReserveSmall).Least(least)}
 }
 
-// CheckReserve refuses a purchase that sets aside too little: kept for small and medium firms, of which small is for small and micro
-// firms. A reason in why exempts the purchase, such as a policy that favours social organisations (政府采购促进中小企业发展管理办法
-// art. 6).
+// CheckReserve refuses a purchase that sets aside less than Reserve requires. kept is the amount in fen for small and medium
+// firms, and small the part of it for small and micro firms. Any reason in why exempts the purchase, such as a policy that
+// favours social organisations (政府采购促进中小企业发展管理办法 art. 6).
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
 	if kept < 0 || small < 0 || small > kept || kept > budget {
@@ -192,8 +192,8 @@ func (r PurchaseRule) CheckReserved(n int64) error {
 	return nil
 }
 
-// CheckSuppliers refuses a purchase if n qualified suppliers are too few for its procurement method. Two are enough for Talks about a
-// public service, and for a Negotiation that the finance department has approved after a tender with two bidders (leftOver).
+// CheckSuppliers refuses n qualified suppliers if they are too few for method c; SoleSource and BelowLimit have no minimum. Two
+// are enough for Talks about a public service, and for a Negotiation approved after a tender with two bidders (leftOver).
 func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	least, article := r.Suppliers, lawProcurement+"第三十六条、"+lawTenders+"第四十三条"
 	switch c {

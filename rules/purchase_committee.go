@@ -43,8 +43,8 @@ func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	return r.Group, lawOtherways + "第七条"
 }
 
-// CheckCommittee validates the members and returns the faults: too few, an even number, fewer than two thirds experts, or somebody who must be
-// recused. A tie to a name that resembles that of a supplier counts until it is stated more exactly.
+// CheckCommittee returns the faults of c's members: too few, an even number, under two thirds experts, a blank or repeated name,
+// or a conflict of interest. A member has one who helped to plan the purchase, or whose Ties equal or resemble a supplier's name.
 func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	var f faults
 	least, article := r.CommitteeSize(c)

@@ -52,7 +52,8 @@ type Term struct {
 	Stable     bool `json:"stable"`     // 价格变化幅度小
 }
 
-// CheckTerm refuses a contract that runs for more than a year, or for more than three years if t meets all four conditions.
+// CheckTerm refuses invalid dates and a contract longer than r.Term months (nationally 12). If t is Fixed, Continuous, Funded
+// and Stable, the limit is r.TermLong (nationally 36).
 func (r PurchaseRule) CheckTerm(t Term) error {
 	from, err := time.Parse(time.DateOnly, t.From)
 	until, err2 := time.Parse(time.DateOnly, t.Until)

@@ -126,7 +126,7 @@ func Settle(ranked []Scored, order []string) ([]Scored, error) {
 	return nil, newError(CodeOffer, "没有排名相同的供应商可以这样排序：%.200s（%s第六十八条）", joinNames(order), lawTenders)
 }
 
-// checkOffers refuses offers that cannot be compared.
+// checkOffers refuses an empty list of offers, a blank or repeated bidder, and a price that CheckMoney refuses.
 func checkOffers(offers []Offer) error {
 	if len(offers) == 0 {
 		return newError(CodeOffer, "没有可以比较的报价")

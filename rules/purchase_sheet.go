@@ -32,6 +32,7 @@ type Scoring struct {
 }
 
 // CheckScoring refuses a scoring method whose weights do not add up to 100 points, or whose price weight or deduction is unlawful.
+// It also refuses an invalid criterion, and any procurement method but Tender and Talks, since only these are scored.
 func (r PurchaseRule) CheckScoring(s Scoring) error {
 	sum, err := s.sumWeights("（" + lawTenders + "第五十五条）")
 	if err != nil {
@@ -77,7 +78,8 @@ func (s Scoring) CheckTable() error {
 	return err
 }
 
-// sumWeights adds up the weights. It refuses a criterion that is unnamed or repeated, or not above 0 and at most 100 points.
+// sumWeights returns the sum of the weights of price and criteria, in hundredths of a point. It refuses a criterion whose weight
+// is not positive or is above 100 points, and, citing article, one that is unnamed or repeated.
 func (s Scoring) sumWeights(article string) (int64, error) {
 	sum := s.Price
 	for i, c := range s.Criteria {
@@ -100,8 +102,8 @@ type ScoreSheet struct {
 	Total  int64   `json:"total"` // as the expert has added them up
 }
 
-// CheckSheets validates a committee's score sheets: each expert scores each bidder once. These are the mistakes for which scores are re-evaluated
-// (令87 art. 64, 财库〔2014〕214号 art. 32): sums, marks beyond the table, and objective marks that differ.
+// CheckSheets returns the faults in a committee's score sheets. Each expert must score each bidder once on every criterion, with
+// marks in range, a correct total, and the same objective marks as the others (令87 art. 64, 财库〔2014〕214号 art. 32).
 func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []Fault {
 	var f faults
 	again := "（" + lawTenders + "第六十四条）"
@@ -157,7 +159,7 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	}
 }
 
-// checkObjectiveMarks adds a fault to f where experts gave one bidder different marks for an objective criterion.
+// checkObjectiveMarks adds a fault to f, citing the article again, where a bidder's marks for an objective criterion differ.
 func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again string) {
 	for i, c := range s.Criteria {
 		given := map[string]int64{}

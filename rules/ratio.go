@@ -55,8 +55,8 @@ func (r Ratio) OK(part, whole int64) bool {
 	return leftLow >= rightLow
 }
 
-// Least returns the smallest part of whole that is OK, or Unreachable when there is
-// none: an empty or negative whole, an invalid ratio, or a count beyond int64.
+// Least returns the smallest part for which part/whole reaches the ratio. It returns Unreachable if whole is not positive, the
+// ratio is invalid, or the result exceeds int64.
 func (r Ratio) Least(whole int64) int64 {
 	if !r.Valid() || whole <= 0 {
 		return Unreachable

@@ -42,7 +42,8 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 // end.
 const longestJump = 400 * 24 * time.Hour
 
-// jumpClock advances the demo's clock to a time or to the next due time, and notifies the live streams. In production it returns not found.
+// jumpClock advances the demo's clock, by at most longestJump, to a given time or to the next due time, and notifies the live
+// streams. In production it returns not found.
 func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
 		return nil, procedure.ErrNotFound

@@ -19,7 +19,7 @@ type Faults interface {
 type Fault struct {
 	Fault string `json:"fault"`
 	Title string `json:"title"`
-	Case  string `json:"case,omitempty"` // empty: of the whole program
+	Case  string `json:"case,omitempty"` // the number of the affected case; empty if the whole program is affected
 }
 
 func (s *Server) listFaults(context.Context, *rest.None) (*rest.Reply[[]Fault], error) {
@@ -29,6 +29,7 @@ func (s *Server) listFaults(context.Context, *rest.None) (*rest.Reply[[]Fault], 
 	return rest.Answer(append([]Fault{}, s.DemoFaults.Faults()...)), nil
 }
 
+// setFault injects or clears a simulated failure in the demo, and returns the active ones. In production it returns not found.
 func (s *Server) setFault(ctx context.Context, in *faultInput) (*rest.Reply[[]Fault], error) {
 	if s.DemoFaults == nil {
 		return nil, procedure.ErrNotFound

@@ -106,7 +106,7 @@ func (s *Server) operation(r rest.Route) huma.Operation {
 	return op
 }
 
-// finishDocument adds the response 202 to the routes that may be pending, and applies rest.FinishDocument.
+// finishDocument adds a 202 response (received, not yet confirmed) to each Pending route in doc, then calls rest.FinishDocument.
 func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
 	for _, r := range routes {
 		if r.Pending {

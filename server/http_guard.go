@@ -20,8 +20,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// guard is the middleware before every handler. It checks the session, the policy, the idempotency key and the
-// body, in this order.
+// guard returns the middleware of route r. It runs admit, responds with its error or calls the handler with the caller and the
+// idempotency key in the context, and writes a 403 response to the audit log.
 func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		g := humagin.Unwrap(hc)
@@ -40,7 +40,7 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	}
 }
 
-// auditRefusal writes a denied request to the audit log. A failure to write does not change the response.
+// auditRefusal writes an audit entry if status is 403 and the caller is authenticated. A failure to write is only logged.
 func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	if status != http.StatusForbidden || access.From(ctx) == nil {
 		return
@@ -51,8 +51,8 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	}
 }
 
-// authenticate returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
-// a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
+// authenticate returns the principal of a request's bearer token or session, or nil; it refuses a token on an insecure connection.
+// Public routes ignore tokens. A token without access.TokenPrefix may be a gateway's own, so a session takes precedence over it.
 func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Principal, error) {
 	token, sent := bearerToken(r)
 	sent = sent && p.Who != policy.Public
@@ -74,7 +74,8 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 	return who, err
 }
 
-// admit runs the guard's checks. It returns the caller in the post for this route, and the request's idempotency key and digest.
+// admit authenticates a request, and checks the route's policy, the idempotency key and the body. It returns the caller, acting
+// in the post that is chosen for this route, and the request's idempotency key and digest.
 func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
 	if who, err = s.authenticate(g.Request, r.Policy); err != nil {
 		return who, c, err
@@ -110,7 +111,8 @@ func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *a
 	return who, c, nil
 }
 
-// findFormProcedure returns the procedure of the form in a request's body. It is empty if the caller may not know it.
+// findFormProcedure returns the procedure of the kind in the request's body, which it consumes, or else of the case in the path.
+// The result is empty if the caller may not see that procedure.
 func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) procedure.Procedure {
 	if who == nil {
 		return procedure.Procedure{}

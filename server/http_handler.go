@@ -20,7 +20,8 @@ import (
 
 const pingTimeout = 2 * time.Second
 
-// buildHandler builds the middleware chain, outermost first.
+// buildHandler returns the handler of the whole site: it logs requests, refuses cross-origin ones, and dispatches to the health
+// probes, server-rendered pages, API or console. It also registers the 404 and 405 handlers with Gin.
 func (s *Server) buildHandler() http.Handler {
 	s.gin.NoRoute(s.serveConsoleOr404)
 	s.gin.NoMethod(func(g *gin.Context) {
@@ -115,7 +116,8 @@ func (s *Server) withObservation(next http.Handler) http.Handler {
 	})
 }
 
-// handlePanic logs a handler's panic, and responds with 500 unless the response has begun. It panics again with http.ErrAbortHandler.
+// handlePanic logs the panic value v, and responds with 500 unless the response has begun. If v is http.ErrAbortHandler, it only
+// panics again.
 func (s *Server) handlePanic(ctx context.Context, c *recordingWriter, v any) {
 	if v == http.ErrAbortHandler {
 		panic(v)

@@ -28,7 +28,7 @@ type Answered struct {
 
 const streamRoute = "/stream"
 
-// coarseRoute returns the coarse route label of a request that has not been routed yet.
+// coarseRoute returns a path's log label before routing: a probe's path, a page's name, "unknown" for the API, or "console".
 func (s *Server) coarseRoute(path string) string {
 	switch page := slices.IndexFunc(s.pages, func(p rest.Page) bool { return p.Covers(path) }); {
 	case path == "/healthz" || path == "/readyz":

@@ -8,6 +8,7 @@ import (
 
 var demoOperate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.DemoOnly}
 
+// routes returns the server's own routes, which belong to no module: demo faults, clock, live stream and OpenAPI document.
 func (s *Server) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/demo/faults", "demoFaults", demoOperate, "演示故障", rest.Bind(s.listFaults)),

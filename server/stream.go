@@ -117,8 +117,8 @@ type liveStream struct {
 	countsStale bool
 }
 
-// run replays the changes after the ID from, unless it is negative. It then sends updates and heartbeats until the subscription,
-// the session or ctx ends.
+// run replays up to maxReplayed changes after the ID from, unless it is negative; at that limit or after a restore it first sends
+// "resync". It then sends updates, counters and heartbeats until the subscription, the session or ctx ends.
 func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
 	if err := l.out.writeComment("ok"); err != nil {
 		return err
@@ -176,7 +176,8 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 	}
 }
 
-// sendChanges sends the changes that the session may see.
+// sendChanges sends one event for each changed case that the session may see, and one if the incident list changed and it may
+// read that. audience says who may see any of the cases, which saves the query for other sessions; nil means unknown.
 func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {

@@ -64,7 +64,7 @@ type auditChainRow struct {
 
 func (auditChainRow) TableName() string { return "deed_chain" }
 
-// WriteAudit appends an audit entry for an action that changes no data, such as a sign-in or a refusal.
+// WriteAudit calls Audit in its own transaction, for an action that changes no data, such as a sign-in or a refusal.
 func (s *Store) WriteAudit(ctx context.Context, d record.AuditEntry) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return Audit(tx, d) })
 }
@@ -101,7 +101,8 @@ func lockAuditLog(tx *gorm.DB, chain *auditChainRow) error {
 	return db.ErrorOf(db.ForUpdate(tx).Take(chain), "lock the record of deeds")
 }
 
-// Audit appends an entry to the audit log in the caller's transaction, unless the context has no actor. It locks the log, so call it last.
+// Audit appends d to the audit log in tx, with the time, actor and default area of tx's context. If that context has no actor,
+// Audit does nothing. It locks the log, so call it last.
 func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {
@@ -157,7 +158,7 @@ func AppendChange(list []record.AuditChange, name, before, after string) []recor
 	return append(list, record.AuditChange{Name: name, Before: before, After: after})
 }
 
-// AreaOfUnit returns the path of a unit, under which audit entries about it are filed.
+// AreaOfUnit returns the path of a unit, under which audit entries about it are filed, or "" if the unit is unknown.
 func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
 	row, _, err := db.Optional[UnitRow](tx.Where("code = ?", unit), "the unit")
 	return row.Path, err

@@ -18,8 +18,8 @@ import (
 
 // What open cases wait for. The cost of each query follows what is open, never what is closed.
 
-// AwaitedBy returns the items that open cases wait for and that are due or expected on or before a day, the earliest first. A task
-// whose holder has let several rounds lapse is listed for that reason, and a second time from its last day.
+// AwaitedBy returns the items that open cases wait for and that are due or expected on or before day, the earliest first. A task
+// can appear twice: once because several of its rounds ended unanswered, and once for its deadline.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
 	items, err := r.PastExpectedAt(ctx, day.End())
 	if err != nil {
@@ -29,8 +29,8 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 	return sortItems(append(items, due...)), err
 }
 
-// OverdueAt returns an item for each required open task whose deadline has passed at by. The query lists all card colours so that
-// it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
+// OverdueAt returns an item for each required open task whose deadline has passed at the moment by. The query lists all card
+// colours so that it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
@@ -111,12 +111,14 @@ type itemList struct {
 	items []awaited.Item
 }
 
+// newItemList returns an empty list for the items that are late at the moment by, and loads the posts that are held then.
 func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, error) {
 	posts, err := r.readHeldPosts(ctx, calendar.DateOf(by.Add(-time.Nanosecond)).String())
 	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
 }
 
-// add appends an item if it is late, with the superior of post as the one to notify.
+// addIfLate appends item if it is late at l.by. It sets item.Superior from the responsible post, the seat that the stage
+// escalates to, and filer, the unit that filed the case.
 func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
 	if item.Late(l.by) {
 		item.Superior = l.posts.Superior(post, escalateTo, filer)
@@ -124,7 +126,7 @@ func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo proc
 	}
 }
 
-// addWithFollower adds an item that has no task. Its holder is the post that follows the case up.
+// addWithFollower appends an item without a task if it is late, held by the post that awaited.Posts.Follower picks for c and duty.
 func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
 	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
@@ -172,7 +174,7 @@ func (l *itemList) addDeadlines(ctx context.Context, filed []filedTask) error {
 	return err
 }
 
-// addExpectedTasks adds the tasks that have no deadline, and those whose earlier rounds have lapsed.
+// addExpectedTasks adds the late required tasks that have no deadline, or that follow awaited.MinLapses or more unanswered rounds.
 func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) error {
 	tasks, err := l.requiredTasks(ctx, filed)
 	if err != nil {
@@ -264,7 +266,7 @@ func (l *itemList) addSuspensions(ctx context.Context) error {
 	return nil
 }
 
-// finish marks the items whose delay a live incident explains, and sorts the list.
+// finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a vacant post.
 func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	if len(l.items) == 0 {
 		return nil, nil

@@ -80,6 +80,7 @@ type expectations struct {
 	planners  map[string]awaited.Planner // by district
 }
 
+// newExpectations returns an empty cache of the data that decides whether tasks are optional, and on which day they are expected.
 func (r *Reader) newExpectations() *expectations {
 	return &expectations{reader: r, open: map[string]awaited.Open{}, districts: map[string]string{}, planners: map[string]awaited.Planner{}}
 }
@@ -99,7 +100,7 @@ func (e *expectations) procedureOf(ctx context.Context, kind procedure.Kind, ver
 	return published.Procedure, err
 }
 
-// plannerOf returns the planner of a unit's district.
+// plannerOf returns the cached awaited.Planner that computes expected days by the rules of a unit's district.
 func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Planner, error) {
 	district, known := e.districts[unit]
 	if !known {

@@ -60,7 +60,7 @@ func (s *Store) AddReleasedYears(ctx context.Context) error {
 	return err
 }
 
-// saveCalendar applies a change to the current calendar and stores the result, if it differs. what is the year, for the audit entry.
+// saveCalendar applies change to the current calendar, stores and audits the result if it differs, and returns it. what is the year.
 func (s *Store) saveCalendar(ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error)) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -102,7 +102,7 @@ func readNewestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 	return c, row.N, err
 }
 
-// Calendar returns the calendar of a version, the current one for the empty version; CodeCalendar when there is none.
+// Calendar returns a version of the working-day calendar, or the current one for "". It returns CodeCalendar for an unknown version.
 func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calendar, error) {
 	if version == "" {
 		c, _, err := readNewestCalendar(r.db.Read(ctx))

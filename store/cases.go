@@ -38,13 +38,13 @@ func errNoCase(number string) error {
 	return db.NotFound(CodeCase, "没有编号为 %.40s 的办件，或您无权查看", number)
 }
 
-// CaseDesk reads a case with its tasks in the order they were opened and its stages in the order they were entered, all as of
-// one moment; CodeCase as Case.
+// CaseDesk reads one snapshot of a case with its tasks and stages, each in the order in which they began. It returns CodeCase
+// if the case is unknown or the scope does not see it.
 func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
 	return r.readDesk(ctx, s, number, "")
 }
 
-// CurrentDesk is CaseDesk without the superseded tasks. Its time does not grow with the rounds that a case has had.
+// CurrentDesk is CaseDesk without the tasks that a later round has superseded, so many rounds do not slow it down.
 func (r *Reader) CurrentDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
 	return r.readDesk(ctx, s, number, " AND superseded = FALSE")
 }
@@ -149,7 +149,7 @@ func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, e
 	return list, err
 }
 
-// OpenWaits returns the open waits of some cases, oldest first.
+// OpenWaits returns the open waits of some cases, sorted by case number and then oldest first.
 func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error) {
 	if len(numbers) == 0 {
 		return nil, nil

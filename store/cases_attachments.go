@@ -72,8 +72,8 @@ func Attach(tx *gorm.DB, number string, ids []string) error {
 	return nil
 }
 
-// attachWithFields attaches a command's files to its case, and links each upload of a form to its field. It refuses an attachment of
-// another field, which would otherwise get different readers.
+// attachWithFields attaches the files ids to a case, and links each file in papers to its form field. It refuses a file that
+// belongs to another case, or to another field, because the file would get different readers.
 func attachWithFields(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {
 	if err := Attach(tx, number, ids); err != nil {
 		return err

@@ -85,7 +85,7 @@ func markRead(out *db.Script, c record.Command) error {
 	return countDeltas{holder: -1}.write(out)
 }
 
-// applyLaterReads clears the unread flag of the copies that were read after their cases had closed. The condition is on copy_reads.
+// applyLaterReads clears the unread flag of the copies that were read after their cases had closed. of selects rows of copy_reads.
 func applyLaterReads(tx *gorm.DB, of condition) error {
 	result := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.sql+")", of.args...)
 	return db.ErrorOf(result, "mark copies as read")

@@ -77,7 +77,7 @@ func recomputeDeskCounts(tx *gorm.DB) error {
 	return db.ErrorOf(result, "recompute the desk's counts")
 }
 
-// Counts returns the numbers of the 工作台, all as of one moment. Today is the civil day in case time.
+// Counts returns the totals on a scope's task list (工作台): open, due, late and answered tasks, filed cases and unread copies.
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
 	count := func(rows condition) condition { return condition{"(SELECT count(*) FROM " + rows.sql + ")", rows.args} }
@@ -94,8 +94,8 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	return c, db.Wrap(err, "count for the desk")
 }
 
-// storedCount returns the SQL for how many rows of a table belong to some owners and meet a condition, read from desk_counts. That
-// table does not know which cases are hidden from a grant; these are few, and are subtracted.
+// storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It subtracts
+// those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
 func storedCount(owners []owner, table string, counted condition) condition {
 	var all []owner
 	var kept []string

@@ -14,7 +14,7 @@ import (
 
 // The lists of procedure.Cases: the projection, together with the filings and corrections that it does not have yet.
 
-// Running returns a district's open cases of a kind, including those that its units filed before they joined it.
+// Running returns a district's open cases and pending filings of a kind, with the cases that its units filed before joining it.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
 	return r.listFiled(ctx, []procedure.Kind{kind}, runningInDistrict(district, kind), func(f procedure.Filed) bool { return f.District == district })
 }
@@ -38,7 +38,8 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 	return r.listFiled(ctx, kinds, named, func(f procedure.Filed) bool { return bytes.Contains(f.Form, []byte(quoted)) })
 }
 
-// listFiled returns the projected cases that meet a condition, and then the pending filings that match.
+// listFiled returns the cases that meet the condition projected, with their pending corrections applied, followed by the filings
+// of some kinds that have no case yet and satisfy match.
 func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projected condition, match func(procedure.Filed) bool) ([]procedure.Filed, error) {
 	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
 	pending, err := r.pendingCommandsOfKinds(ctx, kinds)
@@ -87,6 +88,7 @@ func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.K
 	return db.Convert(bodies, db.Decode[record.Command])
 }
 
+// readPendingFiling describes the filing command c, whose workflow has not started yet, as a running case with its form.
 func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (procedure.Filed, error) {
 	unit, err := r.Unit(ctx, c.Filing.Initiator.Unit)
 	if err != nil && !procedure.IsNotFound(err) {

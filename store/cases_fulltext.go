@@ -24,7 +24,7 @@ const (
 	anyText  = "any0" // the only term of a case that has more; no n-gram has this length
 )
 
-// gramLength is the length of the n-gram that begins with a character: most Chinese words have two, and pairs of digits occur everywhere.
+// gramLength returns the length of the n-gram that begins with first: 3 for ASCII, as pairs of digits occur everywhere, otherwise 2.
 func gramLength(first rune) int {
 	if first < utf8.RuneSelf {
 		return 3
@@ -42,7 +42,7 @@ func encodeTerm(gram []rune) string {
 	return string(text)
 }
 
-// indexTerms returns the terms of a text: one for each position, shorter at the end of a word.
+// indexTerms returns the distinct encoded n-grams of a text, or only anyText if there are more than maxTerms.
 func indexTerms(text string) []string {
 	terms := map[string]bool{}
 	for word := range strings.FieldsSeq(record.NormalizeForSearch(text)) {
@@ -56,7 +56,7 @@ func indexTerms(text string) []string {
 	return slices.Collect(maps.Keys(terms))
 }
 
-// queryTerms returns the terms that a text has if it contains all of some words. A short word is a prefix, marked with a suffix.
+// queryTerms returns the encoded n-grams to search for words. A word shorter than an n-gram gets prefixMark, the SQL wildcard.
 func queryTerms(words []string, prefixMark string) (terms []string) {
 	for word := range strings.FieldsSeq(record.NormalizeForSearch(strings.Join(words, " "))) {
 		letters := []rune(word)

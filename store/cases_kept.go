@@ -46,7 +46,7 @@ func notExcluded(exclusions []record.Exclusion, column string) condition {
 	return condition{c.sql + ")", c.args}
 }
 
-// filedBefore is the condition that the case of the holder row «kept» was filed before a moment.
+// filedBefore is the SQL condition that a case was filed before moment. The case is that of the case_holders row aliased "kept".
 func filedBefore(moment time.Time) condition {
 	return where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
 }

@@ -65,10 +65,10 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	return page, err
 }
 
-// findFirstCases returns the first n matching cases in the order of their keys. Walking all cases in order is fast if many of them match, and
-// sorting the cases that one condition selects is fast if these are few. The databases cannot tell which holds for a scope, a text or
-// several filters together. So this walks growing windows of the cases, until the page is full or some sets of candidates are smaller
-// than the next window. Each set has all matching cases in its column case_number.
+// findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query for all case
+// numbers. candidates returns queries for supersets of the matches, in the column case_number. A scan in order is fast if many
+// cases match, and sorting a superset is fast if it is small, but the databases cannot tell which holds. So findFirstCases scans
+// growing windows of keys, until it has n cases or a superset is small compared with the next window.
 func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
@@ -103,7 +103,7 @@ func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func(
 	}
 }
 
-// intersectSmall intersects those sets of cases that have no more rows than most. found is false if all are larger.
+// intersectSmall counts the rows of each set, and returns a query that intersects those with up to most. found says if any exists.
 func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found bool, err error) {
 	var small []condition
 	for _, set := range sets {
@@ -120,7 +120,7 @@ func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found
 	return joinSQL(" INTERSECT ", small), len(small) > 0, nil
 }
 
-// joinByLookup makes a query of a table start from the rows of a subquery, in their order, and find its own rows by an indexed column.
+// joinByLookup makes q read the subquery from in order, and look up for each of its rows those of table where column equals key.
 func (r *Reader) joinByLookup(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
 	if r.db.Postgres() { // OFFSET keeps it from joining in another way
 		return q.Table("("+from.sql+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.args...)
@@ -195,6 +195,7 @@ func (r *Reader) closedCasesTable() string {
 
 func unionAll(sets ...condition) condition { return joinSQL(" UNION ALL ", sets) }
 
+// filterCases adds the conditions of f to a query of cases, except Area and Focus. It checks no visibility: s only serves f.Mine.
 func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
 	if f.Kind != "" {
 		q = q.Where("kind = ?", string(f.Kind))

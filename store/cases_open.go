@@ -71,8 +71,8 @@ func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseSt
 	return procedure.CaseState(states[0]), nil
 }
 
-// OpenDesks returns open cases with their open tasks and their tasks held by the district's root, which stands in for a post that
-// no unit had. A case with neither is left out.
+// OpenDesks returns the open cases, each with its open tasks and with all tasks that were assigned to the district itself because
+// no unit had the post. It leaves out cases that have neither.
 func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	cases, err := db.Gather(r.db.Read(ctx), "open cases", db.ScanBody[record.Case], `SELECT body FROM cases WHERE open = TRUE ORDER BY number`)
 	if err != nil {

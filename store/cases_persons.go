@@ -36,7 +36,8 @@ func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (
 	return hex.EncodeToString(secret.For("gongzhi case person 1").Digest(string(kind) + "\x00" + number)), nil
 }
 
-// indexPersons indexes the identity numbers of a command's form. Of two forms that were checked against the same rows, the second is refused.
+// indexPersons stores the digests of the identity numbers in c. It returns procedure.CodeConcurrent if another form with one of
+// these numbers was stored after c had been checked.
 func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	for _, p := range c.Persons {
 		person, err := s.personDigest(tx, p.Kind, p.Number)
@@ -51,7 +52,7 @@ func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	return nil
 }
 
-// CasesOfPerson returns the cases of a kind whose forms had an identity number: those that are open, completed or have paid money.
+// CasesOfPerson returns the open, completed or paid cases of a kind whose forms contain the identity number given as number.
 // A filing that has not started yet counts as running. seen is the person's last index row, by which indexPersons detects a
 // concurrent filing. It implements procedure.Persons.
 func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number string) (cases []procedure.PersonCase, seen int64, err error) {

@@ -66,8 +66,8 @@ func (r *Reader) Preparations(ctx context.Context, units []string, since time.Ti
 	return db.List(q, "preparations", r.vault.decryptPreparation)
 }
 
-// notifyOfPreparation notifies the signer of a waiting preparation, or the author of a returned one. The message has no title: the title
-// of a filing belongs to no case yet, and could not be erased with one.
+// notifyOfPreparation queues a message to the signer of a waiting preparation (代拟稿), or to the author of a returned one. The
+// message omits the filing's title, which belongs to no case yet and could not be erased with one.
 func notifyOfPreparation(tx *gorm.DB, p record.Preparation) error {
 	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}
 	switch p.State {

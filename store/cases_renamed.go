@@ -32,8 +32,8 @@ func setNameAtClosing(t *record.Task, unit UnitRow) error {
 	return err
 }
 
-// withUnitName returns a holder with the given unit name, unless that is empty. The holder of a post that no unit has is recognised by
-// its name, and keeps it.
+// withUnitName returns h with UnitName set to name. It changes nothing if name is empty, or if h stands for a post that no unit
+// has, because such a holder is recognised by its UnitName.
 func withUnitName(h procedure.Holder, name string) procedure.Holder {
 	if name != "" && !h.IsMissing() {
 		h.UnitName = name

@@ -97,8 +97,8 @@ type holderGroup struct {
 	units      []string // none: any post of the user
 }
 
-// groupHolders groups the holders of a grant. A user in a post also gets what was assigned to that user in the unit without a role,
-// if withoutRole accepts the post's role.
+// groupHolders groups holders by role and user, and lists the units of each group. For a user in a post whose role satisfies
+// withoutRole, it adds a group with an empty role, which matches what was assigned to that user by name in the unit.
 func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) bool) (groups []holderGroup) {
 	add := func(unit string, role procedure.Role, user string) {
 		i := slices.IndexFunc(groups, func(g holderGroup) bool { return g.role == string(role) && g.user == user && g.units != nil })
@@ -132,7 +132,7 @@ func isActingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
-// holderConditions selects a grant's rows in case_holders, without the holders in units whose subtrees the grant sees anyway.
+// holderConditions returns conditions for a grant's rows in case_holders. It omits some that the grant's paths cover anyway.
 func holderConditions(g record.Grant) (held []condition) {
 	covered := map[string]bool{}
 	for _, prefix := range g.Paths {
@@ -193,7 +193,7 @@ type owner struct {
 	grant record.Grant
 }
 
-// usersInColumn returns an owner for each user of a scope, which matches the rows that have the user in a column.
+// usersInColumn returns for each user of a scope an owner (a row condition with its grant) that requires column to equal the user.
 func usersInColumn(s record.Scope, column string) (owners []owner) {
 	for _, g := range s {
 		for _, user := range grantUsers(g) {
@@ -240,8 +240,8 @@ func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []
 	return owners
 }
 
-// ownerConditions returns for each owner the condition for its rows of a table. The conditions in also are repeated for each owner, so
-// that one index serves both.
+// ownerConditions returns for each owner the condition for its rows of a table, within the limits of its grant. Each includes the
+// conditions in also, so that one index serves them all.
 func ownerConditions(owners []owner, table string, also ...condition) (list []condition) {
 	column := "case_number"
 	if table == casesTable {
@@ -253,7 +253,7 @@ func ownerConditions(owners []owner, table string, also ...condition) (list []co
 	return list
 }
 
-// anyOwner is the condition for the rows of all owners.
+// anyOwner joins the results of ownerConditions by OR: it selects the rows of table that belong to any owner and meet also.
 func anyOwner(owners []owner, table string, also ...condition) condition {
 	return either(ownerConditions(owners, table, also...))
 }

@@ -49,7 +49,7 @@ type taskOrder struct {
 
 func byDue(t taskRow) int64 { return t.Due }
 
-// taskOrderOf returns the sort order that a filter asks for. It refuses an unknown inbox or order.
+// taskOrderOf returns the sort order that f asks for; answered tasks ignore f.Sort. It refuses an unknown f.Box or f.Sort.
 func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	o, ok := taskOrders[f.Box]
 	switch {
@@ -138,6 +138,7 @@ func todoConditions(s record.Scope) []condition {
 	return ownerConditions(holdersOf(s, isActingRole), tasksTable, where("open = TRUE"))
 }
 
+// overdueCondition selects the open tasks that have a red card, in all cases that a scope sees.
 func overdueCondition(s record.Scope) condition {
 	return where("open = TRUE AND card = 'red'").and(visibleTo(s, tasksTable, "case_number"))
 }
@@ -145,7 +146,7 @@ func overdueCondition(s record.Scope) condition {
 // maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of the scope's people.
 const maxTaskCases = 2500
 
-// limitToAnswered limits a page of tasks to those that the people of a scope have answered.
+// limitToAnswered limits the query page, which has order o and size limit, to the tasks answered by or for the users of a scope.
 func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
 	var sets []condition
 	if f.Case != "" {
@@ -170,6 +171,7 @@ func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFil
 	return o.Sorted(unionOfPages(page, mine)).Limit(limit + 1), nil
 }
 
+// filterTasks adds f's case, text, kind and due conditions to q. It refuses an unknown f.Due, and "today" without f.Today.
 func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	if f.Case != "" {
 		q = q.Where("case_number = ?", f.Case)

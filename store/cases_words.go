@@ -59,7 +59,7 @@ type searchForm struct {
 	corrected json.RawMessage // nil: the form as filed
 }
 
-// formToIndex returns the form that new events bring to a case, by filing or correction, if any. They are already folded into c.
+// formToIndex returns the form to index, and true if the new events in list file or correct case c. c must already include them.
 func formToIndex(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
 		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
@@ -104,7 +104,7 @@ func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index fu
 	return pass("open = FALSE AND NOT EXISTS (SELECT 1 FROM fts_cases WHERE case_number = number)", r.indexClosed)
 }
 
-// indexStored indexes the current forms of cases whose rows are stored.
+// indexStored adds the current forms of some cases to the search tables, and the closed ones among them to the full-text index.
 func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	var rows []caseRow
 	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {

@@ -50,7 +50,7 @@ type searchField struct {
 	}
 }
 
-// add collects the terms of a value. Members that the schema does not name are skipped.
+// add collects the texts and unit codes in value, the form field with schema f at a dotted path. It skips members not in f.
 func (t *formTerms) add(f searchField, path string, value any) {
 	switch v := value.(type) {
 	case string:

@@ -28,8 +28,8 @@ func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, er
 	return claim, nil
 }
 
-// LockClaims raises the versions of claims and locks them until the transaction ends. It fails with procedure.CodeConcurrent if one has
-// changed since it was declared. command is the one that the transaction stores, if any.
+// LockClaims raises the versions of claims (optimistic locks) and holds their rows until the transaction ends. It returns
+// procedure.CodeConcurrent if a version has changed since it was read. command is the id of the command being stored, or "".
 func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 	bySubject := func(a, b procedure.Claim) int { return strings.Compare(a.Subject, b.Subject) } // one order prevents deadlocks
 	for _, claim := range slices.SortedFunc(slices.Values(claims), bySubject) {

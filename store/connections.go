@@ -26,8 +26,8 @@ func (connectionRow) TableName() string { return "connections" }
 // connectionOwner returns the associated data that ties an encrypted endpoint to its connection.
 func connectionOwner(id string) string { return "connection " + id }
 
-// Connections returns a district's connections to other systems, by name. A street that has joined a district shares its own with it; of
-// two with one name, that of the given unit comes first.
+// Connections returns the connections to other systems of a district and the streets that joined it, sorted by name; of two with
+// one name, the given unit's comes first. A connection whose endpoint cannot be decrypted is marked Lost.
 func (r *Reader) Connections(ctx context.Context, district string) ([]record.Connection, error) {
 	var rows []connectionRow
 	err := r.db.Read(ctx).Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
@@ -52,7 +52,7 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	return all, nil
 }
 
-// SaveConnection stores the next revision of a connection with its audit entry. It refuses if c is not the stored revision.
+// SaveConnection stores the next revision of c and audits it; revision 0 creates c. It refuses any other than the stored revision.
 func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
 	text, err := db.Encode(c.Endpoint)
 	if err != nil {

@@ -23,10 +23,10 @@ func CopyFile(ctx context.Context, from, to string) error {
 	return Migrate(ctx, "sqlite:"+to)
 }
 
-// Sums returns the row count and digest of every table of a SQLite database, and so finds the values that Copy would refuse.
+// Sums returns the row count and digest of every table of a SQLite database. It fails on a value that Copy would refuse.
 func Sums(ctx context.Context, url string) ([]TableSum, error) { return db.Sums(ctx, url) }
 
-// CheckEmpty refuses a PostgreSQL database that Copy would refuse. It writes nothing.
+// CheckEmpty returns CodeNotEmpty if the PostgreSQL database at url has data, and so cannot be Copy's target. It writes nothing.
 func CheckEmpty(ctx context.Context, url string) error { return db.CheckEmpty(ctx, url, Schema()) }
 
 // Copy fills an empty PostgreSQL database with all tables of a SQLite database, in one transaction, and compares them.

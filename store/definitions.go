@@ -49,7 +49,7 @@ func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Def
 	})
 }
 
-// DefinitionVersions returns all published versions of a kind, oldest first.
+// DefinitionVersions returns all published versions of a kind, oldest first. It loads the open cases to count them by version.
 func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error) {
 	var rows []definitionVersionRow
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {

@@ -60,7 +60,7 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	})
 }
 
-// ExtendPrivateFields makes a case's key encrypt the private fields of another version too. It is idempotent.
+// ExtendPrivateFields makes c's key, which it creates if needed, also encrypt the private fields of a version of c's definition.
 func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version int) error {
 	filing := procedure.Filing{Kind: c.Kind, Version: version, District: c.District}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {

@@ -70,7 +70,7 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	return nil
 }
 
-// Published returns one version of a definition, or nil.
+// Published returns one published version of a definition, or nil. It reloads the catalogue if that version is not cached.
 func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error) {
 	known := func() *flow.Published {
 		if versions := r.published.last.Load().versions[kind]; version >= 1 && version <= len(versions) {
@@ -85,7 +85,7 @@ func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int
 	return known(), err
 }
 
-// WithDefinitionText returns the filing with the text of its definition, as its workflow needs it. Filings of Go procedures are unchanged.
+// WithDefinitionText returns f with its definition's text, if it has a definition. It fails if that is not the published version.
 func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
 	if f.Definition == "" {
 		return f, nil

@@ -32,8 +32,8 @@ func (r *Reader) Intakes() map[procedure.Kind]procedure.Intake { return r.intake
 // EngineTime returns the machine's time, as opposed to case time.
 func (s *Store) EngineTime() time.Time { return s.now() }
 
-// FilterCases limits a query to the rows whose cases a scope may see. The table has the case number in "number" and the unit in "unit".
-// A unit, if given, selects that unit and those below it; a text is searched in the case and in the unit's name.
+// FilterCases limits q to the rows of table whose cases a scope sees; table needs the columns "number" and "unit". A unit, if
+// given, selects that unit and those below it. A text, if given, is searched as by searchCases.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = limitToScope(q, s, table, "number")
 	if unit != "" {

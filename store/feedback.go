@@ -59,8 +59,8 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	return f, nil
 }
 
-// feedbackQuery selects the feedback that f.User wrote or, with f.Received, that was sent to the user's desks. The latter leaves
-// out what is withdrawn, and what is by or about the user.
+// feedbackQuery selects the feedback that f.User wrote or, with f.Received, that f.Grants let the user answer. The latter leaves
+// out what is withdrawn, and what is by or about the user. f.State and f.ID narrow both.
 func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *gorm.DB {
 	q := r.db.Read(ctx).Model(&feedbackRow{})
 	if f.Received {
@@ -122,7 +122,7 @@ func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n 
 	return n, db.ErrorOf(result, "count feedback")
 }
 
-// AddFeedback stores a complaint or suggestion with its messages. It refuses one beyond the limits.
+// AddFeedback stores and audits a complaint or suggestion, and queues the messages tell. It refuses if the author is at a limit.
 func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error {
 	body, err := s.vault.Seal(f.Text, feedbackOwner(f.ID))
 	if err != nil {
@@ -152,8 +152,8 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 	})
 }
 
-// notifyAndAuditFeedback queues the messages and writes the audit entry. The entry has neither the text, the desk nor the person
-// complained about, who may be an auditor.
+// notifyAndAuditFeedback queues the messages tell, and audits the action what on the feedback id. The entry names neither the
+// text, the recipient nor the person complained about, who may be an auditor.
 func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
 	if err := EnqueueInTx(tx, tell...); err != nil {
 		return err
@@ -161,7 +161,7 @@ func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message)
 	return Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
 }
 
-// AnswerFeedback stores the answer to waiting feedback, with its messages.
+// AnswerFeedback stores and audits the answer, closes the feedback and queues the messages tell. It refuses closed feedback.
 func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error {
 	sealed, err := s.vault.Seal(answer, feedbackAnswerOwner(id))
 	if err != nil {
@@ -188,13 +188,13 @@ func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notif
 	})
 }
 
-// FeedbackNotifiedBefore returns the waiting feedback whose desk was last notified before a time.
+// FeedbackNotifiedBefore returns the waiting feedback, without its text, whose recipients were last notified at or before a time.
 func (r *Reader) FeedbackNotifiedBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
 	q := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id")
 	return db.List(q, "waiting feedback", r.decryptFeedback)
 }
 
-// RemindOfFeedback queues reminders, unless the feedback has been closed meanwhile.
+// RemindOfFeedback queues the messages tell and stores at as the time of the last notification, unless the feedback is closed.
 func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		told := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Update("told_at", db.Micros(at))
@@ -205,7 +205,7 @@ func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, t
 	})
 }
 
-// EraseFeedback deletes the feedback that was closed before a time, and records how much. now is case time.
+// EraseFeedback deletes the feedback that was closed before a time, and writes an audit entry with the count, dated now.
 func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error {
 	due := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&feedbackRow{}).Where("closed_at > 0 AND closed_at < ?", db.Micros(before))

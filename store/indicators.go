@@ -177,6 +177,7 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 	return items, err
 }
 
+// describePunctuality returns a Chinese note on whether t was answered in time, late or never. An open t is taken to be overdue.
 func describePunctuality(t record.Task) string {
 	switch {
 	case t.Unfinished():

@@ -11,7 +11,7 @@ import (
 
 // Unfinished work counts in the denominator of a ratio. Otherwise a unit would score best by finishing nothing that went badly.
 
-// stillOverdue selects the open tasks t of a procedure that were overdue in a period, also if they fell due before it.
+// stillOverdue selects the open, unpaused tasks (alias t) of a kind that were due by the end of q.Period and by q.Now.
 func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
 	if q.Now.Before(q.Period.First.Start()) {
 		return where("1 = 0")
@@ -19,8 +19,8 @@ func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
 	return where("t.open AND NOT t.paused AND cases.kind = ? AND t.due > 0 AND t.due <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
-// unansweredLateTasks is the query for overdue tasks that their holders never answered: open ones, those closed after their deadline,
-// and those transferred after it, whose spell has the id «task/unit».
+// unansweredLateTasks returns the query for the indicatorRows of overdue tasks that their holders never answered: those that are
+// still open, and those that were closed or transferred in q.Period after their deadline. None counts in the numerator.
 func unansweredLateTasks(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
@@ -45,16 +45,16 @@ const (
 	caseOverdue  = "超过全程时限，还没有办完"
 )
 
-// reopenedNote is the SQL for the note on a call-back task (one that a resident may answer) whose case the resident has reopened since,
-// and else for "". Such an answer does not count, whatever it was.
+// reopenedNote returns SQL that yields a note if residents may answer a task and its case was reopened since, and otherwise "".
+// task is the SQL for the task's JSON body. An answer with this note does not count, whatever it was.
 func reopenedNote(task string) string {
 	return `CASE WHEN ` + task + ` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
 		THEN '办结后居民要求重办' ELSE '' END`
 }
 
-// overdueWithoutAnswer is the query for the overdue cases that still owe the answer of a stage, each by one of its open tasks. A late task counts
-// against its own unit, and a late case against all that have worked on it. A case that was answered in the period is judged by that
-// answer, and one that was settled earlier owes none.
+// overdueWithoutAnswer returns the query for one indicatorRow per overdue case that lacks the answer of src.Stage. A late task
+// counts against its own unit, and a late case against all units that have worked on it. It omits cases that were answered in
+// the period, or that got one of src.Answers or src.Except before.
 func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q indicators.Question) condition {
 	holds := inOverseenSubtree(s, "t.holder_unit", q.Unit)
 	task, late := stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOnBy(s, q.Unit)}))
@@ -70,8 +70,8 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 		append(all.args, src.Stage, dayNumber(q.Period.Last()), dayNumber(q.Period.First), slices.Concat(src.Answers, src.Except))}
 }
 
-// overdueCase selects the open tasks t of cases in which a clock d that spans several stages (全程时限) has run out. The clock of a single
-// stage has # in its name, and that of a display a colon.
+// overdueCase selects the open tasks (alias t) of cases in which a clock (alias d) that spans several stages (全程时限) has run
+// out. The clock of a single stage has # in its name, and that of a display a colon.
 func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) condition {
 	if q.Now.Before(q.Period.First.Start()) {
 		return where("1 = 0")
@@ -80,7 +80,7 @@ func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) conditi
 		r.asJSON("d.body")+" ->> 'state' = 'running' AND "+r.clockDue()+" <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
-// clockDue is the SQL for the end of the clock d, in microseconds.
+// clockDue returns the SQL for the due time of the deadlines row aliased d, in microseconds.
 func (r *Reader) clockDue() string {
 	due := r.asJSON("d.body") + " -> 'deadline' ->> 'due'"
 	if r.db.Postgres() {

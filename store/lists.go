@@ -105,8 +105,8 @@ func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", vers
 // listCounter is the prefix under which the table counters numbers the versions of a district's list.
 const listCounter = "list"
 
-// AllocateListVersion returns the next version of a district's list and its base: 2026.3 after 2026.2. The same key (case and step) always
-// gets the same answer.
+// AllocateListVersion reserves the next version of a district's list, such as 2026.3, and returns it with base, the version before
+// it. A repeated call with the same key (case and step) returns the same result.
 func (s *Store) AllocateListVersion(
 	ctx context.Context, district string, year int, key string,
 ) (version, base string, err error) {
@@ -167,7 +167,7 @@ func (r *Reader) ListOwner(ctx context.Context, district string) (string, error)
 	return cmp.Or(u.District, district), nil
 }
 
-// Lists returns the versions of a district's list without their items, newest first; of all districts for the empty one.
+// Lists returns the versions of a district's list without their items, newest first. The district "" means all districts.
 func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersion, error) {
 	q := r.db.Read(ctx).Order("year DESC, n DESC, district")
 	if district != "" {
@@ -176,8 +176,7 @@ func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersi
 	return db.List(q, "lists", listRow.version)
 }
 
-// List returns a version of a district's list with its items; the newest for the empty version. CodeList when there is
-// none.
+// List returns a version of a district's list with its items, or the newest version for "". It returns CodeList if there is none.
 func (r *Reader) List(ctx context.Context, district, version string) (record.ListVersion, error) {
 	var rows []listRow
 	err := r.db.Read(ctx).Where("district = ?", district).Order("year, n").Find(&rows).Error

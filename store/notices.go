@@ -35,6 +35,7 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 	}, err
 }
 
+// newImportNoticeRow returns the row of the public notice that announces an imported list version. The notice has no case.
 func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
 	n := record.Notice{
 		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why, Body: blocks.Text(v.Why),
@@ -48,8 +49,8 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 	WHERE NOT EXISTS (SELECT 1 FROM list_versions AS later
 		WHERE later.district = own.district AND (later.year, later.n) > (own.year, own.n))))`
 
-// readableNotices is the condition for the notices that a scope may read on a day. A notice of a defined procedure that takes objections,
-// or whose case has private fields, names people and what they get: after its display only the readers of its case have it.
+// readableNotices selects the notices that a scope may read today. Most are public. If a district's definition takes objections
+// or has private fields, its notices name people and benefits: after the display, only those who see the case may read them.
 func readableNotices(s record.Scope, today string) condition {
 	return either([]condition{
 		where("until_day = '' AND objections_day = ''"),

@@ -56,12 +56,13 @@ type outbox struct {
 	tx     *gorm.DB
 }
 
+// isFiledByResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
 func (o *outbox) isFiledByResidents(c caseDoc) (bool, error) {
 	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
 
-// markOptional marks the message about a new task if the task's stage is optional.
+// markOptional marks m, the message about a new task of case c, as optional if the task's stage is. task looks up a task by id.
 func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
 	p, err := o.reader.procedureOf(o.tx, c)
 	if err != nil || p == nil {
@@ -226,7 +227,7 @@ func Enqueue(c *db.Script, list []notify.Message) error {
 	return (&outbox{rows: rows}).write(c)
 }
 
-// EnqueueInTx is Enqueue for a transaction that is not a script.
+// EnqueueInTx is Enqueue for a plain GORM transaction instead of a db.Script.
 func EnqueueInTx(tx *gorm.DB, list ...notify.Message) error {
 	for _, m := range list {
 		row, err := newOutboxRow(m)

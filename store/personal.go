@@ -35,7 +35,7 @@ type personalRegistry struct {
 	all map[string]Personal
 }
 
-// RegisterPersonal sets a feature's hooks. Call it before EncryptWith.
+// RegisterPersonal sets the hooks that encrypt and erase a feature's personal data. Call it before EncryptWith.
 func (s *Store) RegisterPersonal(feature string, p Personal) {
 	s.personal.mu.Lock()
 	defer s.personal.mu.Unlock()
@@ -60,7 +60,7 @@ func (r *personalRegistry) withRolls() []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.SealFormer == nil })
 }
 
-// withPart returns the hooks of the features whose rolls have a part.
+// withPart returns the hooks of the features that can erase the given part of personal data.
 func (r *personalRegistry) withPart(part personal.Part) []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
 }
@@ -74,6 +74,7 @@ func rollsOf(hooks []Personal) clause.Expr {
 	return all
 }
 
+// encryptLegacyRoll calls every feature's hook that encrypts a roll which an early release stored in plain text.
 func (r *personalRegistry) encryptLegacyRoll(tx *gorm.DB, roll string) (err error) {
 	for _, p := range r.withRolls() {
 		err = errors.Join(err, p.SealFormer(tx, roll))

@@ -47,7 +47,8 @@ type privateKey struct {
 // privateOwner returns the associated data that ties an encrypted key to its case.
 func privateOwner(number string) string { return "private fields " + number }
 
-// privateFields returns the private fields of a filing's procedure, and whether the law requires keeping them («retained» in its ui.json).
+// privateFields returns the private fields of a filing's procedure, with procedure.ObjectionField if it has investigations.
+// retained says that the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
 	var c caseDoc
 	c.Kind, c.Version, c.District = f.Kind, f.Version, f.District
@@ -122,8 +123,8 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
 var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
-// encryptForm returns a form with its private fields encrypted in encryptedMember, and marks the key's row as filled. After erasure
-// it drops the fields.
+// encryptForm returns form with its private fields moved into the encrypted member "$private", and sets the column filled of the
+// key's row. If the key was erased, it drops those fields. A nil key returns form unchanged.
 func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	if k == nil || json.Unmarshal(form, &members) != nil {

@@ -20,7 +20,8 @@ func (s *Store) privateRetention() Personal {
 	}
 }
 
-// erasePrivate deletes the key of a case's private fields, their attachments, and the unsent answers to its tasks, which may repeat them.
+// erasePrivate deletes the key of a case's private fields, their attachments, the digests of its identity numbers, and the drafts
+// and preparations of answers to its tasks, which may repeat those fields.
 func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	if err := tx.Model(&privateKeyRow{CaseNumber: number}).Update("secret", "").Error; err != nil {
 		return fmt.Errorf("delete the key of the private fields: %w", err)

@@ -20,8 +20,8 @@ import (
 // legacyHashes are the hashes of encrypted rows by sequence number; 0 is the filing's form.
 type legacyHashes map[int64]string
 
-// encryptLegacyPrivateFields encrypts what an earlier release stored. Each case has its own transaction, so an interrupted run continues at the next
-// start. Several programs may run it at once.
+// encryptLegacyPrivateFields encrypts the private fields, drafts and preparations that an earlier release stored in plain text.
+// Each case has its own transaction, so an interrupted run continues at the next start. Several programs may run it at once.
 func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	if err := s.ReloadPublished(ctx); err != nil {
 		return err
@@ -104,7 +104,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 // legacyHashesOwner returns the associated data that ties encrypted legacyHashes to their case.
 func legacyHashesOwner(number string) string { return "former hashes " + number }
 
-// encryptLegacyEvents encrypts the fields of a case's events. An event that does not match its hash gets no entry in former: it stays broken.
+// encryptLegacyEvents encrypts the stored answers of k's case, and adds the new hashes of those that were intact to former.
 func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error {
 	var rows []eventRow
 	if err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error; err != nil {
@@ -132,6 +132,7 @@ func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error
 	return nil
 }
 
+// encryptLegacyCommands encrypts the private fields and request digests in the stored commands of k's case. start is its filing.
 func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error {
 	var rows []commandRow
 	if err := tx.Where("case_number = ? AND id <> ?", k.row.CaseNumber, start.ID).Find(&rows).Error; err != nil {
@@ -187,7 +188,8 @@ type legacyVerifier struct {
 	key    *privateKey // nil: erased, or the store has no key ring
 }
 
-// loadLegacyVerifier returns the verifier of a case. Only with the key ring can it check that the list of hashes is authentic.
+// loadLegacyVerifier returns the verifier of a case's rows that were encrypted after hashing. It accepts no row if the case has
+// none, or if the key ring shows that the list of hashes was altered.
 func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifier, _ error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil || row.Former == "" {
@@ -207,6 +209,7 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 	return c, err
 }
 
+// acceptsLegacyEvent reports whether e was encrypted after hashing and matches the hash noted then; with the key, its original too.
 func (c legacyVerifier) isEventIntact(e procedure.Event) bool {
 	if !hasEncryptedFields(e.Fields) || c.hashes[e.Seq] != e.Sum() {
 		return false
@@ -216,6 +219,7 @@ func (c legacyVerifier) isEventIntact(e procedure.Event) bool {
 	return c.key == nil || err == nil && e.Sum() == e.Hash
 }
 
+// acceptsLegacyForm reports whether f was encrypted after hashing and matches the hash noted then; with the key, its original too.
 func (c legacyVerifier) isFormIntact(f filingRow) bool {
 	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false

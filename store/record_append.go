@@ -212,7 +212,7 @@ type newEvents struct {
 	list  []procedure.Event
 }
 
-// writeEvents writes new events, the projections, the commands that caused them and the feed.
+// writeEvents stores new events, settles their commands, and updates the projections, search indexes, counts, outbox and feed.
 func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 	if err := settleAndCopyCommands(c.TX, parts); err != nil {
 		return err
@@ -313,8 +313,8 @@ type commandEffect struct {
 	kase  string
 }
 
-// settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into the
-// first of its events whose actor is a person.
+// settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into its
+// first event whose actor is a person, except for objections and replies, which the applicant must not read.
 func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 	causes := map[string]*commandEffect{}
 	for _, p := range parts {

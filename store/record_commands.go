@@ -42,8 +42,8 @@ func (r commandRow) values() []any {
 	}
 }
 
-// SubmitCommand stores an official's action before it is sent. The same id with the same request returns what is
-// stored and fresh=false; with another request CodeIdempotent. Its files become files of the case. It locks the claims of the context.
+// SubmitCommand stores a command as pending, attaches its files, indexes its identity numbers and locks the claims in ctx. For a
+// known id it returns the stored command and fresh=false, or CodeIdempotent if the request differs.
 func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
@@ -67,6 +67,7 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 	return stored, fresh, err
 }
 
+// checkCommand refuses a command without an id or request digest, with invalid JSON fields, or with text that cannot be stored.
 func checkCommand(c record.Command) error {
 	if c.ID == "" || c.Request == "" {
 		return db.Invalid(db.CodeText, "缺少请求编号（Idempotency-Key）")
@@ -113,7 +114,7 @@ func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Comma
 	return stored, false, nil
 }
 
-// newEncryptedCommandRow returns the row of a new command. A filing has no case and no key yet, so StartCase writes its digest later.
+// newEncryptedCommandRow returns c's row with its private fields encrypted. It omits a new filing's digest, which StartCase writes.
 func (s *Store) newEncryptedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
 	if c.Case == "" && c.Filing != nil {
 		c.Request = ""

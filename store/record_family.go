@@ -22,7 +22,7 @@ func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
 	return nil
 }
 
-// Family returns the parent, children and siblings of a case that the scope sees, or nil.
+// Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or nil if it has no links.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
 	of, err := r.readCaseDoc(ctx, number)
 	if err != nil {

@@ -92,7 +92,8 @@ func (s *Store) LastChange(ctx context.Context) (int64, error) {
 	return last, db.Wrap(err, "read the feed")
 }
 
-// VisibleChanges returns, oldest first, the changes of some types that a scope sees, with ids in (after, upTo]. number may name one case.
+// VisibleChanges returns up to limit changes of the given types that the scope sees, with ids in (after, upTo], oldest first.
+// If number is not empty, it returns only that case's changes. Unlike Store.Changes, it does not number pending changes first.
 func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
 ) ([]record.Change, error) {
 	visible := visibleTo(scope, "changes", "case_number")

@@ -144,8 +144,8 @@ func (f *fold) apply(events []procedure.Event) error {
 	return nil
 }
 
-// summarize recomputes what a case shows of its open tasks. The case is paused if one of them is, or if none has a deadline because a
-// clock of the case is paused (补正).
+// summarize applies summarizeTasks to the case and its open tasks. It also marks the case as paused if none of those tasks has a
+// deadline while a clock of the case is paused (补正).
 func (f *fold) summarize() error {
 	c := &f.c
 	tasks, err := f.tasks.currentItems()
@@ -169,7 +169,7 @@ func (f *fold) summarize() error {
 	return err
 }
 
-// summarizeTasks sets what a case shows of some open tasks, which are in the order in which they were opened.
+// summarizeTasks sets c's task count, next deadline, worst card, Unmanned and Paused from its open tasks, given oldest first.
 func summarizeTasks(c *record.Case, open []record.Task) {
 	c.NextDue = nil
 	c.NextDay = ""
@@ -212,6 +212,7 @@ const (
 	red    = "red"    // 红牌
 )
 
+// worseCard returns the more severe of two reminder cards: red before yellow before none.
 func worseCard(a, b string) string {
 	if a == red || b == red {
 		return red

@@ -57,6 +57,7 @@ func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 	return nil
 }
 
+// foldCaseCopied stores a copy for information (抄送), and lets its recipient see the case.
 func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 	f.addHolder(p.To)
 	return f.copies.put(p.Copy, e.Seq, record.Copy{

@@ -34,7 +34,7 @@ type registerEntryRow struct {
 	Search     string
 	Heads      string // []record.RegisterColumn
 	Body       string // []storedCell: those that were filled or are private, the name first
-	ImportedBy string // the name of the person; empty: a case wrote it
+	ImportedBy string // the name of the user who imported the entry; empty if a case wrote it
 }
 
 // storedCell is a cell with its value, or a private one with the field of the case that has the value.
@@ -45,8 +45,8 @@ type storedCell struct {
 
 func (registerEntryRow) TableName() string { return entriesTable }
 
-// completeRegisterEntry copies the values of a register's columns from the current form into the event, by field. Private values are
-// left out, and the key is only a digest.
+// completeRegisterEntry sets e.Fields to the current form's values for the register's columns, without the private ones, and a
+// digest of the key field. before holds the events that precede e in the same append.
 func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
@@ -91,7 +91,7 @@ func normalValue(value json.RawMessage) string {
 	return text
 }
 
-// foldRegisterEntered adds an entry to a register. An entry without a name makes no row, which the event's sentence says.
+// foldRegisterEntered adds an entry to a register. It adds none if the first column, which names the row, is empty.
 func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
@@ -113,7 +113,7 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	return err
 }
 
-// fill sets an entry's register, name, keys, readers, cells and search text from a row's values. Its source, unit and time must be set.
+// fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its other fields first.
 func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
 	source, label := e.CaseNumber, e.CaseNumber
 	if e.ImportedBy != "" {

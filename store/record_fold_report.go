@@ -12,6 +12,7 @@ import (
 
 // How joining (并案) and revisions change what people see.
 
+// foldCaseJoined records or undoes a joinder (并案): p.Case was joined to this case, or else this case was joined to p.Into.
 func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	switch {
 	case p.Case != "" && p.Undone:
@@ -49,7 +50,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 	return err
 }
 
-// hideFromUnit hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
+// hideFromUnit hides a case that has become a complaint from unit, and removes all its holders but the user and post that filed it.
 func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.addHolder(procedure.Holder{Role: procedure.Role(HiddenFromRole(unit))})

@@ -44,7 +44,7 @@ const (
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
 )
 
-// readProjections reads the rows of the cases of some chains, as these stand before the new events.
+// readProjections reads the stored projections of the cases in parts. Of a long case (longRecord) it reads only the current rows.
 func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
 	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
@@ -61,7 +61,7 @@ func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
 	return from, from.read(selectCurrentRows, from.long)
 }
 
-// read runs a query whose parameters are all the list of case numbers, and adds its rows to p.
+// read runs query with numbers bound to each of its placeholders, and adds the resulting rows to p.
 func (p projections) read(query string, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
@@ -110,7 +110,7 @@ type item[V any] struct {
 	stored *V
 }
 
-// newShelf returns the shelf of a table. isCurrent may be nil if currentItems is never called.
+// newShelf returns the cache of one case's rows in a projection table. isCurrent filters currentItems; nil if that is unused.
 func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
 	s := &shelf[V]{
 		items: map[string]*item[V]{}, undecoded: from.rows[[2]string{table, number}],
@@ -122,7 +122,7 @@ func newShelf[V any](from projections, table, number string, isCurrent func(V) b
 	return s
 }
 
-// loadedItems returns the items that have been read or put so far. The current ones are among them.
+// loadedItems decodes the rows read so far, and returns them with the items that were put. It does not query the database.
 func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 	for _, row := range s.undecoded {
 		if s.items[row.key] != nil {
@@ -175,7 +175,7 @@ func (s *shelf[V]) get(key string) (*item[V], error) {
 	return items[key], err
 }
 
-// put adds or replaces the value of a key, and marks it as changed. seq is the event that made it.
+// put adds or replaces the value of a key, and marks it as changed. seq is the sequence number of the event that made the value.
 func (s *shelf[V]) put(key string, seq int64, value V) error {
 	items, err := s.loadedItems()
 	if err != nil {

@@ -24,7 +24,7 @@ type durationRow struct {
 	Kind       string
 	Stage      string
 	Unit       string
-	Court      string
+	Court      string // the party that a wait was for; empty for a task
 	Opened     int64
 	Closed     int64
 	Dated      bool
@@ -32,7 +32,7 @@ type durationRow struct {
 	Silent     bool
 	Returned   bool
 	Card       string
-	Stood      string
+	Stood      string // the pauses of the clock, as formatPauses writes them
 }
 
 const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, unit, court, opened, closed, dated, late, silent, returned,
@@ -50,7 +50,7 @@ func (r durationRow) values() []any {
 // epoch is day 0 of spells.
 var epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
 
-// dayNumber returns the number of days from epoch to a date.
+// dayNumber returns the number of days from 1 January 1970 to a date.
 func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
 func dayNumberOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
@@ -61,7 +61,7 @@ type pauseSpan struct {
 	To   *time.Time `json:"to,omitempty"`
 }
 
-// trackPause opens or closes the task's last pauseSpan.
+// trackPause records that the task's clock is paused (stands is true) or running from at on. An unchanged state adds nothing.
 func (t *taskDoc) trackPause(stands bool, at time.Time) {
 	n := len(t.Stood)
 	open := n > 0 && t.Stood[n-1].To == nil
@@ -95,7 +95,7 @@ func (f *fold) putSpell(row durationRow) {
 	f.spells[row.ID] = row
 }
 
-// putTaskSpell stores the spell of a task that has ended or was reopened.
+// putTaskSpell collects the duration row of a task that has ended. A reopened task's row gets no end, so that reports skip it.
 func (f *fold) putTaskSpell(t *taskDoc) {
 	row := durationRow{
 		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,

@@ -31,7 +31,7 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	}})
 }
 
-// countLapses counts the rounds just before a new task that its post has let end by silence.
+// countLapses returns how many consecutive rounds of the stage, just before the new task p, ended without an answer from its post.
 func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
@@ -48,7 +48,7 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	return lapsed, err
 }
 
-// handoverNote returns what a user wrote when passing a task to another, or nil.
+// handoverNote returns the note that e's actor wrote when passing a task on by the action how; nil without one, or for the system.
 func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
 	if e.Note == "" || e.Actor.IsSystem() {
 		return nil
@@ -69,6 +69,7 @@ func (f *fold) editTask(e procedure.Event, id string) (*taskDoc, error) {
 	return t, nil
 }
 
+// foldTaskUnmanned marks a task that nobody can answer, because its post is vacant or all who hold it are recused.
 func foldTaskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
@@ -197,7 +198,8 @@ func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	return nil
 }
 
-// redate sets a task's deadline; without one the task is paused. Its card is cleared unless the new deadline has passed.
+// redate sets a task's deadline, or pauses the task if p has none. It clears card and escalation unless the deadline has passed.
+// With p.Overdue it restarts the task's measured duration or, if the deadline has passed, sets the red card.
 func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
 	t.trackPause(t.Paused, db.Clean(e.At))
@@ -297,7 +299,7 @@ func disputedFields(fields json.RawMessage) []string {
 	return said.Disputed
 }
 
-// noteCorrection notes the event that carries a corrected form, and puts the new title on the case, its tasks and its copies.
+// noteCorrection adds the event number seq to the case's corrections, and sets title on the case, its tasks and its copies.
 func (f *fold) noteCorrection(seq int64, title string) error {
 	f.c.Amended = append(f.c.Amended, seq)
 	if title == f.c.Title {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// completeNotice adds to the event of a notice what does not pass through the workflow: the present names of units, the part that
-// names people, and the facts. The event's Note gets the plain text of that part, and its Fields a procedure.NoticeRecord.
+// completeNotice sets e.Fields to a procedure.NoticeRecord with current unit names, the facts, and the intake's text, which names
+// people and also goes into e.Note. before and after are the events around e in the same append.
 func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
 	var n procedure.Posted
 	if json.Unmarshal(e.Data, &n) != nil {
@@ -42,8 +42,8 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	return err
 }
 
-// composeNoticePart returns what the case's intake adds to a notice. A notice that is directly followed by the end of its case reads
-// that event too, which has the reason.
+// composeNoticePart returns the text and facts that the case's Intake.WriteNotice adds to notice n, if any. WriteNotice gets the
+// decrypted form and earlier events, and also after[0] if that event closes the case, because it has the reason.
 func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
 	var none procedure.Content
 	intake, err := s.intakeOf(tx, number, before)

@@ -29,7 +29,7 @@ func nextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, er
 	return n, db.ErrorOf(result, "count")
 }
 
-// SetCounter makes n the last allocated case number, for a district that numbered cases before. It refuses to lower the counter.
+// SetCounter makes n the last allocated serial of a district, prefix and year, to continue an old numbering. It refuses a lower n.
 func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
@@ -55,7 +55,7 @@ func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
 	return nil // the counter is further
 }
 
-// LastStart returns when the newest case began, or 1970.
+// LastStart returns when the newest case began, or the Unix epoch if there is no case.
 func (r *Reader) LastStart(ctx context.Context) (time.Time, error) {
 	var last sql.NullInt64
 	err := r.db.Read(ctx).Raw("SELECT max(started_at) FROM cases").Row().Scan(&last)

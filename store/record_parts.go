@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// formBefore returns the decrypted form that is in force before an event; nil: the case has no filing.
+// formBefore returns a case's decrypted form after its stored events and the unstored ones in before, or nil without a filing.
 func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event) ([]byte, error) {
 	filing, found, err := findFiling(tx, number)
 	if !found {
@@ -28,7 +28,7 @@ func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event)
 	return s.decryptCaseForm(tx, number, latestForm(filing.Form, answers))
 }
 
-// lastAmendment returns the last recorded answer that has changed the form of a case, if there is one.
+// lastAmendment returns a list of at most one event: the last stored answer that changed the case's form.
 func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
 	cases, err := readCaseDocs(tx, []string{number})
 	if err != nil || len(cases) == 0 || len(cases[0].Amended) == 0 {

@@ -56,8 +56,8 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	return report, err
 }
 
-// Refold recomputes the projections of one case; CodeCase if it has no events. It leaves desk_counts alone, which has counted the
-// events and not the damaged rows.
+// Refold recomputes the projections of one case, and refuses with CodeCase if it has no events. It does not change desk_counts,
+// which is counted from the events and not from the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		if _, err := db.One[chainRow](c.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number)); err != nil {
@@ -97,7 +97,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 	})
 }
 
-// stopAppends makes appends wait until the transaction ends. On SQLite it is the only writer anyway.
+// stopAppends makes other transactions wait to append events until tx ends. It does nothing on SQLite, which has one writer.
 func (s *Store) stopAppends(tx *gorm.DB) error {
 	if !s.db.Postgres() {
 		return nil
@@ -105,6 +105,7 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 	return db.ErrorOf(tx.Exec("LOCK TABLE chains IN EXCLUSIVE MODE"), "stop appends")
 }
 
+// dropProjections deletes the rows of all projections, except imported register entries, lists and notices.
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
 		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable,
@@ -126,7 +127,7 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 	return s.dropFullText(tx)
 }
 
-// refold folds all events of a case from scratch into w, and returns their number.
+// refold folds all events of a case from scratch, adds the resulting rows to w, and returns how many events it folded.
 func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
 	if err != nil {

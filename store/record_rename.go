@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// renameUnits returns the workflow's part of a notice with the present names of the units that were renamed or merged since its case began.
+// noticeWithCurrentUnitNames returns n's body and facts for storing. In the body it replaces the names of units that were renamed
+// or merged since the case began; Renaming holds the title and the other texts that this changes.
 func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
 	r := procedure.NoticeRecord{Body: n.Blocks(), Facts: n.Facts}
 	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))

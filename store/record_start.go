@@ -14,9 +14,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// StartCase accepts a filing: it allocates the next number of its district, procedure and year (the civil year of Command.At), and stores the
-// form and the command that starts the workflow. Repeating it with the same command id and request returns the same number.
-// It locks the claims of the context.
+// StartCase allocates the next case number of the district, procedure and year of Command.At, and stores the form and the command
+// that starts the workflow. A repeat with the same command id and request returns the stored command with fresh false. It refuses
+// if a claim declared in ctx has changed (see LockClaims), or if the filing exceeds the limit of reapplications.
 func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored record.Command, fresh bool, err error) {
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
@@ -60,6 +60,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 	return stored, fresh, err
 }
 
+// checkStart refuses a request without a valid start command, filing, district or number prefix, or with unstorable text.
 func checkStart(in record.StartCase) error {
 	f := in.Command.Filing
 	switch {
@@ -74,7 +75,7 @@ func checkStart(in record.StartCase) error {
 	return db.CheckText(in.Title, string(in.Form))
 }
 
-// numberCase allocates the number and writes it into the command and its filing.
+// numberCase allocates the next case number with prefix, and sets it on c and c.Filing.
 func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	year := calendar.DateOf(c.At).Year
 	n, err := nextCounterValue(tx, c.Filing.District, prefix, year)
@@ -124,7 +125,7 @@ func canonicalForm(form json.RawMessage) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// CountReapplications counts the cases that follow one (再次申请). One that was withdrawn, or that the engine has refused, does not count.
+// CountReapplications counts the reapplications (再次申请) of the case number, except withdrawn ones and those the engine refused.
 func (r *Reader) CountReapplications(ctx context.Context, number string) (int, error) {
 	n, err := countReapplications(r.db.Read(ctx), number)
 	return int(n), err

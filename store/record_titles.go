@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// withTitle adds the title to the first event of a case: it is a text of the filing and does not pass through the engine.
+// withTitle copies the filing's title, which bypasses the engine, into list[0] in place, if that event starts a case without one.
 func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
 	if len(list) == 0 || list[0].Type != procedure.CaseStarted {
 		return list, nil

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// VerifyCase checks the hash chain of a case's events, its head, and the hash of the form; CodeCase if it has no events.
+// VerifyCase checks a case's hash chain, its stored head and the form's hash. It refuses with CodeCase if the case has no chain.
 func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verification, error) {
 	v := record.Verification{Case: number, Broken: []record.Break{}}
 	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error { // one snapshot: the log may grow meanwhile
@@ -48,6 +48,7 @@ func (w *chainVerifier) addBreak(seq int64, why string) {
 	w.found = append(w.found, record.Break{Seq: seq, Why: why})
 }
 
+// checkNext adds a break for each way in which e does not continue the chain: its number, its previous hash, its own hash.
 func (w *chainVerifier) checkNext(e procedure.Event) {
 	if e.Seq != w.last.Head+1 {
 		w.addBreak(e.Seq, "序号不连续，中间有记录缺失")
@@ -87,7 +88,7 @@ func (r *Reader) RecordedCases(ctx context.Context) (numbers []string, err error
 	return numbers, err
 }
 
-// CaseFiles returns case, name and hash of every file attached to a case.
+// CaseFiles returns the case number, name and hash of the attached files of all cases.
 func (r *Reader) CaseFiles(ctx context.Context) (files []record.Attachment, _ error) {
 	var rows []attachmentRow
 	err := r.db.Read(ctx).Select("case_number", "name", "sha256").Where("case_number <> ''").Order("case_number, id").Find(&rows).Error

@@ -47,7 +47,7 @@ func addsOwnItem(p procedure.Published, number string) bool {
 	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
 }
 
-// intakeOf returns the intake of a case's procedure, or the zero value.
+// intakeOf returns the intake of a case's procedure. It is zero if neither the stored events nor those in before start the case.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
 	begun, err := readEarlierEvents(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
@@ -60,7 +60,7 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 	return s.intakes[p.Filing.Kind], nil
 }
 
-// completeListEntry adds to a list on which a case puts its own work what the communities are to do, and on what terms (Intake.ListEntry).
+// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that adds that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
 	if json.Unmarshal(e.Data, &p) != nil || !addsOwnItem(p, e.Case) {
@@ -105,7 +105,7 @@ func latestForm(filed string, answers []procedure.Event) []byte {
 	return form
 }
 
-// describeListedWork returns what the notice of a list's version says about the matter that the case has put on that list.
+// describeListedWork returns the notice text about the work that the case added to a version of the task list, or nil.
 func (s *Store) describeListedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
 	intake, err := s.intakeOf(tx, number, before)
 	if intake.ListEntry == nil || err != nil {
@@ -136,7 +136,7 @@ func readEarlierEvents(tx *gorm.DB, number string, about []procedure.Event, kind
 	return list, err
 }
 
-// unitNames names units in the order of their codes as given. A merged unit is named as its successor, and each name occurs once.
+// unitNames returns the names of units in the order of codes, each once: a merged unit's successor, an unknown unit's code.
 func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 	var rows []struct{ Code, Name string }
 	err := tx.Table("units").Select("units.code, coalesce(successor.name, units.name) AS name").

@@ -96,8 +96,8 @@ func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) 
 	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
 }
 
-// WholeRegister returns all rows that match a filter, in the order of RegisterRows, with case numbers only. It reads one snapshot: paging
-// would miss rows written meanwhile.
+// WholeRegister returns all rows that match a filter, in the order of RegisterRows, without case titles. It selects the row ids in
+// one query, because paging would miss rows written meanwhile.
 func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
 	tx := r.db.Read(ctx)
 	q, err := filterRegisterRows(tx, f)
@@ -163,7 +163,7 @@ func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error
 	return rows, nil
 }
 
-// source is the number of the entry's case, or the word for an import.
+// source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
 func (e registerEntryRow) source() string {
 	if e.ImportedBy != "" {
 		return importedLabel
@@ -231,7 +231,7 @@ func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 
 const maxSuggestedNames = 10
 
-// RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
+// RegisterNames returns up to maxSuggestedNames distinct row names that contain text: unit's first, then the newest.
 func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error) {
 	if err := db.CheckText(register, text); err != nil {
 		return nil, err
@@ -259,12 +259,12 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 	return names, nil
 }
 
-// namedEntries starts a query of the readable entries whose row is found by its name.
+// namedEntries starts a query of the readable entries that are grouped into rows by their name, and not by a key (see rowKey).
 func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 	return queryReadableEntries(tx, reader).Where("row_key = ''")
 }
 
-// newestEntry is the last entry under a name: of the unit if it has one, or else of its district. Zero: there is none.
+// newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
 func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (registerEntryRow, error) {
 	var e registerEntryRow
 	result := namedEntries(tx, reader).Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).Where("name_id = ? AND district = ?", nameID, district).

@@ -46,7 +46,7 @@ func (r registerImportRow) record() record.RegisterImport {
 	return i
 }
 
-// readableImports selects the imported entries that a scope may read: those of the units whose cases it sees.
+// readableImports returns the condition that an entry in table is imported and belongs to a unit whose cases the scope sees.
 func readableImports(s record.Scope, table string) condition {
 	var list []condition
 	for _, g := range s {
@@ -78,7 +78,7 @@ func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.Im
 	}, err
 }
 
-// RowIdentifier returns the function that tells into which row of a register an imported one is merged.
+// RowIdentifier returns a function that gives the id of the register row that an imported row joins; "" if it lacks a needed key.
 func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.Registered) (identify record.RowIdentifier, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		keyed, err := s.newKeyAdder(tx, p)
@@ -105,8 +105,8 @@ func (r *Reader) RegisterImports(ctx context.Context, register string, units []s
 	return db.List(q, "the imports of a register", func(row registerImportRow) (record.RegisterImport, error) { return row.record(), nil })
 }
 
-// ImportRegister stores rows and audits it. earlier is how many imports the unit had made into the register when the rows were compared
-// with it: if there has been another since, it refuses with register.moved.
+// ImportRegister stores rows as entries of p's register, and stores, audits and returns the import i. earlier is the unit's count
+// of imports into it when the rows were previewed: if another has been made since, it refuses with register.moved.
 func (s *Store) ImportRegister(ctx context.Context, district string, p procedure.Registered, i record.RegisterImport, earlier int,
 	rows []record.ImportedRow) (record.RegisterImport, error) {
 	head := registerImportRow{

@@ -89,7 +89,8 @@ func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) j
 	}, nil
 }
 
-// rowKey returns the key that groups entries into a row, or "" if their name does. An entry whose key field identifies nobody has its own row.
+// rowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of the key
+// field or, without one, a key made from the case number, which gives the entry a row of its own.
 func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
 	switch {
 	case p.Key == procedure.KeyName:
@@ -100,8 +101,8 @@ func rowKey(p procedure.Registered, number string, values map[string]json.RawMes
 	return strings.TrimSpace(strings.Join([]string{"case", number, p.Columns[0].Field, p.Set.Unit, p.Set.Period}, " "))
 }
 
-// UpgradeRegisters gives readers and keys to the entries that an earlier release recorded. Until then only those who see its case read
-// one. It is safe to repeat, and to run from several processes at once.
+// UpgradeRegisters recomputes the register entries of earlier releases to give them readers and keys. Until then only users who
+// see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
 func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	var numbers []string
 	if err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error; err != nil {

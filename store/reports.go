@@ -24,8 +24,8 @@ const numberedDaysBack = 400
 
 const maxReportDays = 366
 
-// SpellSums totals the durations of what ended in a period at the units that the scope oversees, in no order. It counts working days, without
-// the first day and the days on which the clock was paused.
+// SpellSums counts the tasks and waits that ended in f's period (at most maxReportDays) at the scope's units, grouped by procedure,
+// stage, unit, awaited party and duration, in no order. Durations are working days, without the first day and paused days.
 func (r *Reader) SpellSums(
 	ctx context.Context, s record.Scope, cal *calendar.Calendar, f record.SpellFilter,
 ) ([]record.SpellSum, error) {
@@ -54,7 +54,7 @@ func (r *Reader) SpellSums(
 	return sums, db.Wrap(err, "read how long things took")
 }
 
-// SpellCases counts the cases in which SpellSums found an answered task, by procedure.
+// SpellCases counts, by procedure, the cases with a task that was answered or ended by silence in f's period at the scope's units.
 func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error) {
 	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
@@ -120,7 +120,7 @@ func (w workdays) postgresArray() string {
 	return "{" + strings.Join(texts, ",") + "}"
 }
 
-// fixedWidthText returns the numbers for SQLite, four bytes each.
+// fixedWidthText returns the running counts of working days as one text of four characters each, because SQLite has no arrays.
 func (w workdays) fixedWidthText() string {
 	var b strings.Builder
 	for _, n := range w.n {
@@ -173,6 +173,7 @@ func (w workdays) countUnpausedDays(odd string) (int, error) {
 	return max(n, 0), nil
 }
 
+// countBetween counts the working days in (after, through]. Both are day numbers: see dayNumber.
 func (w workdays) countBetween(after, through int64) int {
 	return w.cal.WorkdaysBetween(epoch.AddDays(int(after)), epoch.AddDays(int(through)))
 }

@@ -14,7 +14,7 @@ import (
 // 期限看板: open tasks by the unit that holds them and by when they fall due. An index of the open tasks holds all that is
 // counted, so what is closed costs nothing.
 
-// inOverseenUnits is the condition that a column names a unit in the subtrees of a scope. A grant for some procedures only has none.
+// inOverseenUnits returns the condition that column names a unit in the scope's subtrees. It ignores grants limited to procedures.
 func inOverseenUnits(s record.Scope, column string) condition {
 	var list []condition
 	for _, g := range s {
@@ -45,7 +45,7 @@ func inOverseenSubtree(s record.Scope, column, unit string) condition {
 	return inOverseenUnits(s, column).and(inSubtree(column, unit))
 }
 
-// DueBoard counts the open tasks of every unit that the scope oversees, by column.
+// DueBoard counts the open tasks of the scope's units, by unit and deadline board column: a day, overdue, later, undated or paused.
 func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilter) ([]record.DueCell, error) {
 	c := inOverseenSubtree(s, "holder_unit", f.Unit)
 	var cells []record.DueCell
@@ -60,7 +60,7 @@ func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilte
 	return cells, db.Wrap(err, "count what falls due")
 }
 
-// DueTasks lists the open tasks of a column, nearest deadline first, a page at a time.
+// DueTasks returns a page of the open tasks in the deadline board's column f.Column, the nearest deadline first.
 func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
 	within, err := inBoardColumn(f)

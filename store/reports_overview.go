@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Overview counts the cases that a scope sees, with the conditions by which Cases lists them.
+// Overview returns counts of the open and ended cases that a scope sees, filtered as in Cases, and their nearest deadlines.
 func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.OverviewFilter) (record.Overview, error) {
 	o := record.Overview{Parts: map[string]record.CaseCount{}, Ended: map[procedure.Kind]int{}}
 	visible := visibleTo(s, casesTable, "number")
@@ -25,7 +25,7 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 	return o, db.Wrap(err, "read the overview")
 }
 
-// countOpen groups the open cases of a query by two columns, and counts in each group those of each focus.
+// countOpen groups q's open cases by the two columns in groups, and calls add with each group's values, total and count per focus.
 func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Time, add func(a, b string, n record.CaseCount)) error {
 	columns := condition{groups.sql + ", count(*)", groups.args}
 	for _, focus := range focuses {
@@ -90,7 +90,7 @@ func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o
 	return err
 }
 
-// readAgenda reads the nearest deadlines and ends of waits. Tasks of one stage that fall due together are one line.
+// readAgenda sets o.Agenda to the next f.Lines deadlines and ends of waits. A case's tasks with equal title and deadline are one.
 func (r *Reader) readAgenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	from, to := soonBounds(f.Now)
 	visible := db.Fresh(tx).Table(casesTable).Select("?", r.bodyMember("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)

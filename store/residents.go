@@ -17,13 +17,14 @@ type residentCodeRow struct {
 
 func (residentCodeRow) TableName() string { return "resident_codes" }
 
-// SaveResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
+// SaveResidentCode links the digest of a tracking code (查询码) to the id of the resident's command. It is idempotent.
+// notice is the version of the privacy notice that the resident was shown.
 func (s *Store) SaveResidentCode(ctx context.Context, digest, command string, notice int) error {
 	result := db.Once(s.db.Write(ctx)).Create(&residentCodeRow{digest, command, notice})
 	return db.ErrorOf(result, "keep the code of a resident")
 }
 
-// ReplaceResidentCode makes a code the only one of its filing, and writes the audit entry. It is idempotent.
+// ReplaceResidentCode is SaveResidentCode that also revokes the command's other codes and audits entry. A repeat does nothing.
 func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string, notice int, entry record.AuditEntry) error {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		kept := db.Once(tx).Create(&residentCodeRow{digest, command, notice})
@@ -39,7 +40,7 @@ func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string,
 	return db.Wrap(err, "replace the code of a resident")
 }
 
-// ResidentCommand returns the id of the command for a lookup code, or "".
+// ResidentCommand returns the id of the command that a tracking code's digest belongs to, or "" for an unknown or revoked code.
 func (r *Reader) ResidentCommand(ctx context.Context, digest string) (string, error) {
 	row, _, err := db.Optional[residentCodeRow](r.db.Read(ctx).Where("digest = ?", digest), "the code of a resident")
 	return row.Command, err

@@ -86,7 +86,7 @@ func recordRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error
 	return row.restore(), nil
 }
 
-// readLastActivity returns a real time at which a backup had not been taken yet: that of its last command, or else of its last audit entry.
+// readLastActivity estimates a backup's time from below: it returns when the last command, or else audit entry, was stored, or now.
 func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	var last int64
 	err := tx.Raw("SELECT COALESCE((SELECT max(stored) FROM commands), (SELECT max(at) FROM deeds WHERE at < ?), ?)",
@@ -94,7 +94,8 @@ func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	return db.Moment(last), db.Wrap(err, "read the time of the last activity")
 }
 
-// countSkippedNumbers counts from the full hour, so that backups of the same hour can be restored in any order.
+// countSkippedNumbers returns how far a restore advances the counters, which grows with the backup's age. The age counts from the
+// full hour, so that backups of the same hour can be restored in any order.
 func countSkippedNumbers(backedUp, now time.Time) int64 {
 	elapsed := max(0, now.Sub(backedUp.Truncate(time.Hour)))
 	return minSkippedNumbers + int64(elapsed/(time.Second/skippedNumbersPerSecond))

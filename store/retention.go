@@ -11,7 +11,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// erasureRow is a part of a roll whose period is over.
+// erasureRow records when the erasure of one part of a case's personal data was announced and done. Roll is the case number.
 type erasureRow struct {
 	Roll      string        `gorm:"primaryKey"`
 	Part      personal.Part `gorm:"primaryKey"`
@@ -39,7 +39,7 @@ type rollPart struct {
 	ChangedAt, Announced, Erased int64
 }
 
-// queryRollParts starts a query for the rollPart of each case whose roll has a part.
+// queryRollParts starts a query for the retention state (rollPart) of one part of personal data, in each case that has that part.
 func (r *Reader) queryRollParts(tx *gorm.DB, part personal.Part) *gorm.DB {
 	return tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
 		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).

@@ -16,8 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// eraseOldDrafts deletes the drafts and preparations that were not saved within the retention period of private fields, their unattached
-// files, and the claims of drafts that were filed as long ago. Those about a case are erased with its private fields, and share its hold.
+// eraseOldDrafts deletes the drafts and preparations, their unattached files and the claims of filed drafts, once periods.Private
+// and the grace period have passed; 0 keeps them. It skips those about a case, which are erased with its private fields.
 func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
@@ -56,7 +56,7 @@ func (s *Store) eraseDraft(tx *gorm.DB, row draftRow) error {
 	return eraseUnsentFiles(tx, d.User, func(id string) bool { return slices.Contains(d.Files, id) || strings.Contains(string(d.Form), id) })
 }
 
-// erasePreparation deletes a preparation and its files, unless it has been saved again.
+// erasePreparation deletes a preparation and its files, unless it belongs to a case or has been saved since row was read.
 func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
 	p, err := s.vault.decryptPreparation(row)
 	if err != nil {

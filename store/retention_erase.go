@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// EraseExpired announces the erasure of roll parts whose retention period is over, and erases those whose grace period is over too, each in
-// one transaction with its audit entry. It also erases old drafts. now is case time. Several processes may run it at once.
+// EraseExpired announces the erasure of personal data past its retention period, and erases it after the grace period, both audited.
+// It also cancels premature announcements, and erases old drafts and workflow inputs. now is case time. It may run concurrently.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
 	errs := []error{s.eraseOldDrafts(ctx, periods, now), s.eraseInputs(ctx, now)}
@@ -48,7 +48,8 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 	return errors.Join(errs...)
 }
 
-// announceOrErase announces the erasure of a roll's part, or erases it if that was announced. It checks under the lock that it is still due.
+// announceOrErase announces the erasure of a part of a case's personal data, or erases it if already announced, and audits that.
+// It does nothing if the query due no longer selects the case once that is locked.
 func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
 	entry, err := lockRoll(tx, number)
 	if err != nil {

@@ -46,7 +46,7 @@ func (r *Reader) DistrictRules(ctx context.Context, district string) (rules.Dist
 	return newest[0].Rules, nil
 }
 
-// AddRuleVersion puts in force the version of a confirmed proposal. It refuses if another proposal has taken its number.
+// AddRuleVersion stores v as the district's rules, as confirmed in p. It refuses with CodeRulesStale if v.Version already exists.
 func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	body, err := db.Encode(v.Rules)
 	if err != nil {

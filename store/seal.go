@@ -35,7 +35,7 @@ func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 	return v.lock.OpenText(owner, sealed)
 }
 
-// Renew encrypts a text again with the newest key, and reports which key it had.
+// Renew encrypts the result of Seal again with the newest key, and reports the age of the key that had encrypted it.
 func (v *Vault) Renew(owner, sealed string) (string, seal.Age) { return v.lock.Renew(owner, sealed) }
 
 // Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be tested against one.
@@ -52,12 +52,12 @@ func (s *Store) EncryptWith(ctx context.Context, secret [32]byte) error {
 	return s.EncryptWithRing(ctx, seal.Only(secret))
 }
 
-// CaseSecret returns the secret under which a case was filed; without a case, the installation's first.
+// CaseSecret returns the installation secret under which a case was filed, or the first secret if number is empty or unknown.
 func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error) {
 	return s.safe.Secret(s.db.Read(ctx), number)
 }
 
-// CaseKey returns the key for the codes, checkpoints and offers of a case: see rolls.Safe.CaseKey. scope may be empty.
+// CaseKey derives a case's key for its codes, checkpoints and offers. The optional scope gives a separate key within the case.
 func (s *Store) CaseKey(ctx context.Context, number, scope string) (seal.Key, error) {
 	return s.safe.CaseKey(s.db.Read(ctx), number, scope)
 }

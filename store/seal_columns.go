@@ -30,7 +30,8 @@ func (s *Store) EncryptedColumns() []rolls.Column {
 	return all
 }
 
-// EncryptedColumn describes a column that the vault encrypts. owner names the owner of a row by the values of its key columns.
+// EncryptedColumn describes the encrypted column name of table, for key rotation; title is shown to the operator. key names the
+// table's key columns, and owner turns their values into the owner argument of Vault.Seal.
 func (s *Store) EncryptedColumn(title, table, name string, owner func(key []string) string, key ...string) rolls.Column {
 	return rolls.Column{Title: title, Table: table, Name: name, Key: key, Renew: func(row []string, value string) (string, seal.Age) {
 		return s.vault.Renew(owner(row), value)
@@ -63,7 +64,7 @@ type KeyedCase struct {
 	State         procedure.CaseState
 }
 
-// KeyedCases returns all cases that have not ended, by number.
+// KeyedCases returns all open cases and pending filings with the ids of their encryption keys, sorted by case number.
 func (r *Reader) KeyedCases(ctx context.Context) (all []KeyedCase, _ error) {
 	result := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
 		FROM filings JOIN commands ON commands.id = filings.command LEFT JOIN cases ON cases.number = filings.case_number

@@ -79,8 +79,8 @@ func Schema() fs.FS {
 // Migrate brings the database at url to the schema of this program. It is safe to repeat, and to run from several processes at once.
 func Migrate(ctx context.Context, url string) error { return db.Migrate(ctx, url, Schema()) }
 
-// Open opens a migrated database. It refuses an unmigrated, older or newer schema, and a PostgreSQL whose settings may
-// lose what it confirmed.
+// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, and, without o.AllowUnsafe, a
+// PostgreSQL whose settings may lose confirmed commits.
 func Open(ctx context.Context, o Options) (*Store, error) {
 	from := db.Options{URL: o.URL, Migrations: Schema(), AllowUnsafe: o.AllowUnsafe, Inspect: o.Inspect}
 	if o.Traces != nil {

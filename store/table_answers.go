@@ -42,7 +42,7 @@ func (s *Store) SaveTableAnswers(ctx context.Context, unit string, answers map[s
 	})
 }
 
-// TableAnswers returns what SaveTableAnswers has stored for a unit.
+// TableAnswers returns the newest maxAnswers answers that SaveTableAnswers has stored for a unit, by question id.
 func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]string, error) {
 	var rows []tableAnswerRow
 	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {

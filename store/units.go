@@ -161,8 +161,8 @@ func auditUnitChange(tx *gorm.DB, before, after record.Unit) error {
 	return auditUnit(tx, old, now)
 }
 
-// editTree applies an edit to the whole tree, qualifies namesakes and stores the units that differ. A unit whose name or path
-// changes remembers the old ones, and its cases follow it. Edits and appends wait for each other.
+// editTree applies edit to the unit tree, adds qualifiers to equal names and stores the changed units. It keeps old names and paths
+// in Former, and recomputes the areas of moved units' cases. No event can be appended until tx ends.
 func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, after record.Tree, err error) {
 	if err := s.stopAppends(tx); err != nil {
 		return nil, nil, err
@@ -201,7 +201,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	return before, after, recomputeAreas(tx, moved...)
 }
 
-// CaseTime returns the case time of the request that a transaction serves.
+// CaseTime returns the case time of the request that a transaction serves, or the engine time if its context has no audit actor.
 func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		return by.At
@@ -216,7 +216,7 @@ func readUnits(q *gorm.DB) ([]record.Unit, error) {
 	return db.List(q.Order("path"), "units", UnitRow.unit)
 }
 
-// Unit finds a unit by its code; CodeUnit when there is none.
+// Unit returns the unit with a code, and refuses with CodeUnit if there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code), UnitRow.unit)
 }
@@ -243,6 +243,7 @@ func inDistrict(column, district string) condition {
 		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
 }
 
+// auditUnit audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of these has changed.
 func auditUnit(tx *gorm.DB, old, now UnitRow) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {

@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// JoinList makes the street's list the first list of a district that has none, and otherwise adds the work that the street has admitted to
-// the district's list. From then on the street's running cases publish there: see ListOwner.
+// JoinList gives a joining street's task list to a district without one, or else adds the street's admitted work to the district's.
+// The street's running cases then publish there (see ListOwner). It may refuse: see requireNoRevision.
 func JoinList(o *Reorganiser) error {
 	var own, theirs []listRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error; err != nil {
@@ -68,7 +68,7 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 	return importList(o.TX, v)
 }
 
-// addAdmittedWork publishes a version of the district's list that has the street's admitted work too, under new numbers.
+// addAdmittedWork publishes the district's list (versions: theirs) plus the street's unexpired admitted items, renumbered, if any.
 func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {

@@ -100,7 +100,7 @@ func DescribeUnits(o *Reorganiser) error {
 	return nil
 }
 
-// DescribeNewDistrict says which district's rules apply to the cases of a unit that changes its district.
+// DescribeNewDistrict adds the effect that a moved unit's new cases use the new district's rules, and its running ones the old.
 func DescribeNewDistrict(o *Reorganiser) error {
 	o.AddEffect("以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
 		o.After[o.After[o.Unit].District].Name, o.Before[o.Before[o.Unit].District].Name)

@@ -140,8 +140,8 @@ func (v *recount) checkRoll() {
 	}
 }
 
-// checkClosingLeaf checks the ledger's size, and compares the closing leaf's time and totals with the header and the recount. If the
-// export does not list who signed without voting, it takes that total from the closing leaf.
+// checkClosingLeaf checks the ledger's size, and compares the closing leaf's time and totals with the header and the recount. If
+// the export does not list who signed without voting, it copies that total from the closing leaf into the recount.
 func (v *recount) checkClosingLeaf() {
 	v.begin(closeOnce, ledgerSize)
 	if size := int64(len(v.leaves)); size != v.head.Leaves {
@@ -183,7 +183,7 @@ func (v *recount) checkClosingLeaf() {
 	v.totals.Signed = c.totals.Signed
 }
 
-// checkResult applies the rule to the recounted totals and compares the outcome with the published result.
+// checkResult applies the rule to the recounted totals, stores the test results and outcome, and compares all with the header's.
 func (v *recount) checkResult() {
 	v.begin(resultTotals, resultTests, resultOutcome, resultArticle278)
 	h := v.head

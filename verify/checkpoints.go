@@ -113,7 +113,7 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	return all
 }
 
-// checkPace warns if the oldest ballot that a checkpoint newly covers waited too long for it. from is that ballot's index.
+// warnIfSignedLate warns if the leaf at index from, the first that checkpoint p newly covers, waited over maxCheckpointDelay.
 func (v *recount) checkPace(from int64, p checkpoint, name string) {
 	if from >= int64(len(v.times)) || from >= p.size {
 		return
@@ -123,7 +123,7 @@ func (v *recount) checkPace(from int64, p checkpoint, name string) {
 	}
 }
 
-// checkRoots compares the Merkle root of each checkpoint, and that of the published result, with the ledger's, in one pass over it.
+// checkRoots sorts all by size, and compares each checkpoint's Merkle root, and that of the published result, with the ledger's.
 func (v *recount) checkRoots(all []namedCheckpoint) {
 	slices.SortStableFunc(all, func(a, b namedCheckpoint) int { return cmp.Compare(a.size, b.size) })
 	var tree frontier

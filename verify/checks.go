@@ -153,7 +153,7 @@ var (
 		ballotChannel, ballotWindow, pointPace}
 )
 
-// applicableTo returns the checks that apply to the export with this header.
+// applicableTo returns the checks that apply to the export with this header. It filters c's list in place, so it must come last.
 func (c *checks) applicableTo(h header) []Check {
 	others := onlySealed
 	if isSealed(h.Format) {
@@ -167,6 +167,7 @@ func (c *checks) applicableTo(h header) []Check {
 
 func newChecks() *checks { return newChecksOf(allChecks()) }
 
+// newChecksOf returns a collector of findings for the checks in list, which it sets to Skipped.
 func newChecksOf(list []Check) *checks {
 	c := &checks{list: list, at: map[string]*Check{}}
 	for i := range c.list {
@@ -185,7 +186,7 @@ func (c *checks) begin(codes ...string) {
 	}
 }
 
-// skip records why a check is not run.
+// skip sets a check's detail to the reason why it is not run. It does not change the check's state.
 func (c *checks) skip(code, why string) { c.at[code].Detail = why }
 
 func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }

@@ -34,8 +34,8 @@ const (
 	pointKeptOwn = "checkpoint.kept"
 )
 
-// CompareCheckpoints compares a checkpoint with ones saved earlier. Two checkpoints alone can show that the ledger was forked or rolled back. Only
-// the export shows whether the shorter ledger is a prefix of the longer: pass them in Known.Checkpoints.
+// CompareCheckpoints checks whether the checkpoint later shows a fork or rollback against those in kept. An invalid key or later
+// is an ErrCheckpoint. Only the export shows whether a shorter ledger is a prefix of a longer: pass them in Known.Checkpoints.
 func CompareCheckpoints(later string, kept []string, key string) (Comparison, error) {
 	verifier, err := note.NewVerifier(key)
 	if err != nil {

@@ -32,7 +32,7 @@ func toUTF8(r io.Reader) (io.Reader, bool) {
 	return in, false
 }
 
-// detectEncoding returns the encoding of a text that is not UTF-8, or nil.
+// detectEncoding guesses from a text's first bytes whether it is UTF-16 or GB18030. It returns nil for UTF-8.
 func detectEncoding(start []byte) encoding.Encoding {
 	if bytes.HasPrefix(start, []byte{0xFF, 0xFE}) || bytes.HasPrefix(start, []byte{0xFE, 0xFF}) {
 		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM) // the mark says which end comes first

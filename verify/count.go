@@ -25,8 +25,8 @@ func saturatingAdd(a, b int64) int64 {
 
 func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-// groups returns the weights that tests compare. Silent voters count as the rule says: not at all (none); as participants if they
-// signed (abstainIfSigned); or for the option that leads every other in heads and, where area counts, in area (followMajority).
+// groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: not at all (none), as
+// participants if they signed (abstainIfSigned), or for the option that leads in heads and, if area is set, area (followMajority).
 func (t Totals) groups(silent string, area bool) map[string]Weight {
 	agree, part := t.Yes, t.castWeight()
 	switch silent {
@@ -46,7 +46,7 @@ func (t Totals) groups(silent string, area bool) map[string]Weight {
 	return map[string]Weight{"all": t.All, "participants": part, "yes": agree}
 }
 
-// reachesRatio reports whether part/whole reaches num/den, in exact arithmetic. It is false for an empty whole.
+// reachesRatio reports whether part/whole is at least num/den, or above it if strict. It is exact, and false for an empty whole.
 func reachesRatio(part, whole, num, den int64, strict bool) bool {
 	if whole <= 0 {
 		return false
@@ -78,7 +78,7 @@ func evaluateTests(tests []test, groups map[string]Weight) []testResult {
 	return results
 }
 
-// decideOutcome returns the outcome of the vote. If a quorum test fails, it marks the other results as deciding nothing.
+// decideOutcome returns "passed", "rejected", or "invalid" if a quorum test fails; it then clears Decides in the other results.
 func decideOutcome(tests []test, results []testResult) string {
 	valid, agreed := true, true
 	for i, t := range tests {
@@ -100,8 +100,8 @@ func decideOutcome(tests []test, results []testResult) string {
 	return "passed"
 }
 
-// checkArticle278 reports whether the vote also satisfies art. 278 of the Civil Code for matters that need three quarters: two
-// thirds take part, and three quarters of those agree, in heads and in area. Only a count by owners has area. The clause that
+// checkArticle278 returns whether the vote also satisfies art. 278 of the Civil Code for matters that need three quarters: two
+// thirds take part, and three quarters of those agree, in heads and in area. Known is set only in a count by owners. The clause that
 // adds silent votes to the majority is ignored.
 func checkArticle278(t Totals, silent, counting string) law278 {
 	if counting != "owner" {

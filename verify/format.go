@@ -19,6 +19,7 @@ const (
 	formatWithheld  = "gongzhi.vote/4"
 )
 
+// isSealed reports whether exports of this format hold commitments instead of readable ballots.
 func isSealed(format string) bool { return format == formatSealed || format == formatWithheld }
 
 const maxLineBytes = 1 << 20
@@ -219,7 +220,7 @@ func newLineReader(r io.Reader) *lineReader {
 	return &lineReader{in: bufio.NewReaderSize(ends, maxLineBytes), ends: ends, altered: saved}
 }
 
-// next returns the next non-empty line with its newline, or io.EOF. The bytes are valid until the next call.
+// next returns the next non-empty line with its newline, or io.EOF or errTooLong. The bytes are valid until the next call.
 func (l *lineReader) next() ([]byte, error) {
 	for {
 		text, err := l.in.ReadSlice('\n')

@@ -28,7 +28,7 @@ func (v *recount) checkLateMarks() {
 	}
 }
 
-// checkLateAgainstCheckpoint checks that no marked ballot was in the ledger before the close.
+// checkLateAgainstCheckpoint adds a finding if checkpoint p was signed before voting closed but covers a ballot marked as late.
 func (v *recount) checkLateAgainstCheckpoint(p checkpoint, name string) {
 	if v.head.isMarkedLate(p.size-1) && p.at.Before(v.head.Closes) {
 		v.fail(ballotLate, "%s在截止以前已经签到第 %d 条", name, p.size)

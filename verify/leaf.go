@@ -14,7 +14,7 @@ type ballotLeaf struct {
 	poll, voter, choice, channel, rule string
 	n, heads, area                     int64
 	at                                 time.Time
-	salt                               string // of a sealed vote
+	salt                               string // set only in a sealed vote
 }
 
 // closeLeaf is the end of a ledger.
@@ -47,7 +47,7 @@ func (f *fieldReader) readText(name string) string {
 
 func (f *fieldReader) readNumber(name string) int64 { return f.parseNumber(f.readText(name)) }
 
-// parseNumber reads a number that is not negative, without sign or leading zeros.
+// parseNumber parses a decimal number. A sign, leading zeros or any other text mark the reader as bad.
 func (f *fieldReader) parseNumber(text string) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < 0 || strconv.FormatInt(n, 10) != text {

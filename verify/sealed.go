@@ -51,7 +51,7 @@ func newCurve() curve {
 	return c
 }
 
-// parseCommitment decodes C. It returns nil unless the encoding is canonical.
+// parseCommitment decodes a commitment to a curve point. It returns nil unless the encoding is canonical.
 func parseCommitment(text []byte) *edwards25519.Point {
 	p, err := edwards25519.NewIdentityPoint().SetBytes(text)
 	if err != nil || !bytes.Equal(p.Bytes(), text) {
@@ -60,8 +60,8 @@ func parseCommitment(text []byte) *edwards25519.Point {
 	return p
 }
 
-// verifyProof verifies the proof that a sealed choice has one of the three values. The prover can choose two of the three
-// challenges; their sum must be the digest, which the prover cannot choose.
+// verifyProof reports whether sealed, a commitment with its proof for the poll number, holds yes, no or abstain. The prover can
+// choose two of the three challenges; their sum must be the digest, which the prover cannot choose.
 func (c curve) verifyProof(number string, sealed []byte) bool {
 	point := parseCommitment(sealed[:32])
 	if point == nil {
@@ -89,7 +89,7 @@ func (c curve) verifyProof(number string, sealed []byte) bool {
 	return err == nil && sum.Equal(asked) == 1
 }
 
-// commit recomputes C from a receipt's choice and salt; it returns nil if they are invalid.
+// commit returns the encoded commitment to a receipt's choice and hexadecimal salt, or nil if either is invalid.
 func (c curve) commit(choice, salt string) []byte {
 	value := map[string]*edwards25519.Point{"yes": c.yes, "no": c.no, "abstain": c.abstain}[choice]
 	text, err := hex.DecodeString(salt)
@@ -198,8 +198,8 @@ func (v *recount) addListedBallot(l listedBallot) {
 // commitmentBatch is how many commitments are multiplied and added at a time, which is faster than one by one.
 const commitmentBatch = 256
 
-// checkSealedSums checks the proofs of a sealed vote, and that its commitments add up to the heads on the list of ballots and to
-// the areas in the closing leaf (or in the header, if the leaf has none).
+// checkSealedSums verifies a sealed vote's proofs, and that its commitments add up to the heads on the list of ballots and to the
+// areas in the closing leaf (or the header, if the leaf has none). It stores those heads and areas as the recount's totals.
 func (v *recount) checkSealedSums() {
 	v.begin(sealedProof, sealedHeads, listCount)
 	if v.head.AreasWithheld {

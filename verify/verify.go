@@ -37,7 +37,7 @@ type Report struct {
 	Key      string   `json:"key"` // the key used to check signatures
 	Checks   []Check  `json:"checks"`
 	Voters   int64    `json:"voters"`
-	Ballots  int64    `json:"ballots"` // every version
+	Ballots  int64    `json:"ballots"` // the number of ballots, including replaced ones
 	Totals   Totals   `json:"totals"`  // recounted
 	Tests    []Result `json:"tests"`
 	Outcome  string   `json:"outcome,omitempty"` // passed, rejected, invalid; empty when it could not be judged
@@ -77,7 +77,7 @@ func (r Report) OK() bool {
 // Verify recounts an export. An error means that reading failed; problems with the export itself are in the report.
 func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 
-// Verify recounts an export and compares it with k.
+// Verify recounts an export like the function Verify, and also checks it against the key, checkpoints and receipts in k.
 func (k Known) Verify(r io.Reader) (Report, error) {
 	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), listsHash: sha256.New()}
 	if err := v.readExport(r); err != nil {
@@ -98,7 +98,7 @@ type recount struct {
 	verifier  note.Verifier // nil: the key could not be read
 	key       string
 
-	sum  hash.Hash   // of all lines before the seal
+	sum  hash.Hash   // the digest of all lines before the seal
 	seal []byte      // the seal's line
 	file *lineReader // knows whether an editor changed the encoding or line ends
 
@@ -233,7 +233,7 @@ func (v *recount) readHeader(text []byte) bool {
 	return true
 }
 
-// chooseKey selects the key that verifies signatures: the one that the user gave, or else the export's own.
+// chooseKey selects the user's public key, or else the export's own. It adds a finding if they differ or are not this poll's.
 func (v *recount) chooseKey() {
 	v.begin(keyOrigin)
 	h := v.head
@@ -289,6 +289,7 @@ func (v *recount) checkRule() {
 	}
 }
 
+// countingName returns the Chinese name of a unit of counting (owner, household or adult resident), or "" for an unknown one.
 func countingName(counting string) string {
 	return map[string]string{"owner": "业主", "household": "户", "resident18": "年满十八周岁的居民"}[counting]
 }
@@ -308,7 +309,7 @@ func (v *recount) addVoter(l voterLine) {
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 }
 
-// addVoterWeight adds a voter's weight to the roll's total. It must be one head, with an area only in a count by owners.
+// addVoterWeight adds w to the roll's total. It adds a finding unless w is one head, with an area exactly in a count by owners.
 func (v *recount) addVoterWeight(masked string, w Weight) {
 	if w.Heads != 1 || w.Area < 0 || (w.Area > 0) != (v.head.Options.Counting == "owner") {
 		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, formatArea(w.Area))

@@ -32,9 +32,9 @@ func Schedule(ctx context.Context, c client.Client, name string, every time.Dura
 // longestDelay is how far a schedule may be behind at a start before it is created anew.
 const longestDelay = time.Hour
 
-// deleteIfBehind deletes a schedule that has missed many runs, as after a long stop or a restore, and returns its times; nil: it is not
-// behind. Temporal's scheduler visits every missed run in one workflow task, which fails when that takes too long, and is then tried again.
-// The list of schedules is read because describing one waits for that task. An error only leaves the schedule as it is, and stops no start.
+// deleteIfBehind deletes an unpaused schedule that is over longestDelay behind, and returns its spec; otherwise, or if listing
+// fails, it returns nil. Temporal visits every missed run in one workflow task, which times out and is retried if there are many.
+// The list of schedules is read because describing one waits for that task.
 func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.Time) *client.ScheduleSpec {
 	list, err := c.ScheduleClient().List(ctx, client.ScheduleListOptions{})
 	if err != nil {
@@ -58,7 +58,7 @@ func trigger(ctx context.Context, c client.Client, name string) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
 }
 
-// UpdateDefaultInterval sets a schedule's interval to every if it still is former, an earlier release's default. An operator's is kept.
+// UpdateDefaultInterval sets a schedule's interval to every if it still equals former, an earlier release's default.
 func UpdateDefaultInterval(ctx context.Context, c client.Client, name string, former, every time.Duration) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Update(ctx, client.ScheduleUpdateOptions{
 		DoUpdate: func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {

@@ -43,6 +43,7 @@ func ActivateIfNew(ctx context.Context, c client.Client, namespace, version stri
 	return current, err
 }
 
+// tryActivateIfNew is one attempt of ActivateIfNew. It fails if Temporal does not know the version yet.
 func tryActivateIfNew(ctx context.Context, c client.Client, namespace, version string) (bool, error) {
 	d, err := c.WorkflowService().DescribeWorkerDeployment(ctx, &workflowservice.DescribeWorkerDeploymentRequest{Namespace: namespace, DeploymentName: deployment})
 	if err != nil {

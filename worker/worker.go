@@ -34,8 +34,8 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 	return w
 }
 
-// Housekeeping returns the worker of the scheduled workflows. They run in their own namespace with a retention of one day: a run
-// every minute would otherwise fill Temporal's database. The methods of acts are registered as activities.
+// Housekeeping returns the worker of the scheduled, batch and message workflows, with the methods of acts as activities. They run
+// in their own namespace with a retention of one day: a run every minute would otherwise fill Temporal's database.
 func Housekeeping(c client.Client, options worker.Options, acts ...any) worker.Worker {
 	options.Interceptors = append(slices.Clone(options.Interceptors), NewHeartbeatSender())
 	w := worker.New(c, Sweeps, options)

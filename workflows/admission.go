@@ -94,8 +94,7 @@ func (c admissionCase) isPastLastDay() bool {
 	return !c.matter.End.IsZero() && c.today().After(c.matter.End)
 }
 
-// hasExpired reports whether the matter's last day has passed, for a case that watchLastDay does not end. change is the id of its
-// version gate: histories recorded before that change get false.
+// hasExpired reports whether the matter's last day has passed. It is false for a history from before the version gate change.
 func (c admissionCase) hasExpired(change string) bool {
 	return c.isPastLastDay() && c.usesNewPath(change)
 }
@@ -113,7 +112,8 @@ func (c admissionCase) hearingsStep(heard *[]string) Step {
 	}}
 }
 
-// runFormalReview has the office accept, refuse or request a correction. Acceptance starts the decision's 15 working days.
+// runFormalReview runs the formal review, with any corrections, and returns its last round. Acceptance stops the acceptance clock
+// and starts the decision's. again is set when an acceptance was taken back, which stops the decision's clock.
 func runFormalReview(c Case, again []Option) *round {
 	if len(again) > 0 { // the acceptance was taken back: its period has not begun
 		c.Stop(c.runningClock(admission.DecisionClock))
@@ -131,8 +131,8 @@ func runFormalReview(c Case, again []Option) *round {
 	return r
 }
 
-// requestCorrection pauses the clock, has the applicant correct the application, and reviews it again. The office can take back
-// its request until the applicant has acted, and the applicant the correction until the office has.
+// requestCorrection pauses the acceptance clock while the applicant corrects the form, and returns the next review's round, or the
+// correction's if it is abandoned. Each side can take back its answer until the other has acted.
 func requestCorrection(c Case, review *round) *round {
 	for again := []Option(nil); ; {
 		c.Pause(admission.AcceptanceClock, "supplement", procedure.Applicant)

@@ -103,7 +103,8 @@ func (c admissionCase) askForProgress(unit string, p period) {
 	c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.run.revoked }))
 }
 
-// examineComplaints has each complaint of excess demands (加码) examined. It reports whether the admission is revoked.
+// examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an inquiry
+// revokes the admission. It reports whether one did.
 func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
 	for !c.isOver() && !ended() {
 		c.waitUntil(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })

@@ -31,9 +31,9 @@ type execution struct {
 	ended       bool
 }
 
-// watchLastDay lets the matter lapse if its last day passes before any community has accepted it. It returns at once.
+// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money.
 //
-// It holds the version check for execution.separateStarts. That is repeated on each day on which something happens in the case, so a case that
+// The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a case that
 // already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
@@ -107,7 +107,7 @@ func (c admissionCase) awaitLanes(done func() bool) {
 	c.fail(workflow.Await(ctx, done))
 }
 
-// beginIfReady wakes the case's own lane when the execution can begin, or no handover is left.
+// wakeMainLaneIfReady lets startHandovers return once all handovers have ended or, with separateStarts, one is confirmed.
 func (c admissionCase) beginIfReady() {
 	if run := c.run; run.waitingLane != nil && (run.handoverLanes == 0 || run.separateStarts && run.accepted) {
 		c.markBusy(run.waitingLane)
@@ -198,7 +198,7 @@ func (c admissionCase) startText() string {
 	return "经费到位，社区已接收，进入执行"
 }
 
-// fundingSubject says how much is to be paid; empty if the facts name no money.
+// fundingSubject returns the funding task's subject: the number of communities and the total to pay, or "" if there is no money.
 func (c admissionCase) fundingSubject() string {
 	if c.matter.Fen == 0 {
 		return ""
@@ -218,7 +218,7 @@ func (c admissionCase) notifyOfUnconfirmed() {
 	c.CopyTo(why, admission.Office(), "")
 }
 
-// endText returns the result of a case that was carried out until its last day.
+// endText returns the outcome's sentence for a matter that ran until its last day. It names the communities that never confirmed.
 func (c admissionCase) endText() string {
 	names := c.unconfirmedCommunities()
 	if len(names) == 0 {

@@ -117,8 +117,8 @@ func (c Case) runAmendment(stage procedure.Stage) {
 	}
 }
 
-// areOtherLanesIdle reports whether every other lane waits. A lane between two stages has nothing open, which must not close an
-// amendment.
+// areOtherLanesIdle reports whether all other lanes wait and none, apart from amendments, is about to wake. A lane between two
+// stages has nothing open, which must not close an amendment.
 func (c Case) areOtherLanesIdle() bool {
 	own := 0
 	if c.lane.busy {
@@ -127,7 +127,7 @@ func (c Case) areOtherLanesIdle() bool {
 	return c.busyLanes == own && !c.isAnyLaneWaking(func(l *lane) bool { return !l.isAmendment })
 }
 
-// isAnyLaneWaking reports whether the wake condition of a waiting lane that matches some is true.
+// isAnyLaneWaking reports whether any waiting lane that the filter some accepts has a wake condition that is true now.
 func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
 	for l, enough := range f.parked {
@@ -138,6 +138,7 @@ func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 	return false
 }
 
+// awaitAmendmentConsequences waits until no function of OnAmendment is running. On an amendment's own lane it returns at once.
 func (c Case) awaitAmendmentConsequences() {
 	if c.runningConsequences > 0 && !c.lane.isAmendment {
 		c.waitUntil(nil, "变更", func() bool { return c.runningConsequences == 0 })

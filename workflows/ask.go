@@ -44,8 +44,8 @@ type precondition func(k Case, stage string, a procedure.Answer) error
 // For assigns the stage to one unit.
 func For(unit string) Option { return func(a *askOptions) { a.target = unit } }
 
-// ForCommunity is For where each community of the case is asked. Of communities that have merged since the filing, one is asked; the rounds
-// of the others do not open.
+// ForCommunity assigns the stage to one of the case's communities, when each of them gets a round. Of communities that have merged
+// since the filing, only one is asked; the rounds of the others do not open.
 func ForCommunity(unit string) Option { return func(a *askOptions) { a.target, a.ofEach = unit, true } }
 
 // To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
@@ -58,12 +58,12 @@ func To(who *procedure.Holder) Option {
 	}
 }
 
-// toPeople gives each of the people whom an earlier answer chose a task of the stage.
+// toPeople assigns the stage to the given people, with one task each. people must not be empty.
 func toPeople(people []procedure.Holder) Option {
 	return func(a *askOptions) { a.target, a.people = people[0].Unit, people }
 }
 
-// Naming stores in who the assignee that the answer names.
+// Naming returns the option that stores in *who the assignee whom the round's answer names, if it names one.
 func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
 
 // AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
@@ -72,7 +72,7 @@ func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.an
 // About sets the subject that tells similar tasks apart.
 func About(subject string) Option { return func(a *askOptions) { a.subject = subject } }
 
-// withFailedCount shows in the event log and the tasks which failed count has led to the stage.
+// withFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
 func withFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
 
 // taskText returns what a holder of the round is asked to do.
@@ -86,7 +86,7 @@ func (r *round) taskText(h procedure.Holder) string {
 	return r.stage.Does + "（上次" + r.failed + "）"
 }
 
-// inSeries numbers the rounds of a stage within a series, instead of for each unit.
+// inSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
 func inSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
 
 // DueOn fixes the due day.
@@ -206,8 +206,8 @@ func (c Case) applyOperatorReturn(r *round) {
 	}
 }
 
-// markStep records a step's name in the workflow history. Activities and timers look alike in every step, so without the marker a
-// replay after steps were reordered would silently give one step's plan and answers to another.
+// markStep records a step's name in the workflow history, and panics if a replay finds another name. Activities and timers look
+// alike in every step, so reordered steps would otherwise silently get each other's plans and answers.
 func (c Case) markStep(step string) {
 	if c.player.isReplaying() {
 		return
@@ -318,7 +318,7 @@ func (c Case) awaitRoundChange(r *round) {
 	}
 }
 
-// isCancelled reports whether the round ends without an answer of its own.
+// isCancelled reports whether a take-back, a return in a parallel round, a migration or the condition of Until ends the round.
 func (r *round) isCancelled() bool {
 	return r.undone != nil || r.off || r.replaced || r.moot != nil && r.moot()
 }
@@ -335,7 +335,8 @@ func (r *round) isOverdue(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// fireAlarm records a reminder or escalation for each open task. Where silence is noted, a red card closes the task.
+// fireAlarm records a reminder or escalation for each open task. Unless the stage's Silence is Duty, a red card also closes the
+// tasks as unanswered and drops the holders whose turn has not come.
 func (c Case) fireAlarm(r *round, a procedure.Alarm) {
 	if r.stage.NoReminders && c.usesNewPath("no reminders of an optional stage") {
 		return

@@ -19,8 +19,8 @@ const (
 // maxSlices bounds one run. Progress is in the database, so the next run needs only the batch's id.
 const maxSlices = 50
 
-// Batch is the workflow that runs a batch slice by slice, until every case has a result or the batch is stopped; the activity reads
-// both from the database. A signal received during a slice may mean that the batch was resumed since, so it runs another.
+// Batch is the workflow that calls the activity RunBatch until every case of the batch has a result or the batch is stopped. A
+// BatchGo signal during a call may mean that the batch was resumed since, so it causes another call.
 func Batch(ctx workflow.Context, id string) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: activities.BatchLimit, HeartbeatTimeout: activities.BatchHeartbeat, Summary: "批量处置",

@@ -61,8 +61,8 @@ func (c Case) countMembers(own int64) int64 {
 	return own
 }
 
-// announceVacancy publishes the notice of a vacancy, and opens a by-election if too few members are left. It returns the text to
-// append to the case's result. notice builds the notice from the sentence that says what follows.
+// announceVacancy publishes a vacancy, opens a by-election if too few members remain, and returns a text for the case's result.
+// left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on what follows.
 func (c Case) announceVacancy(community string, left int64, notice func(follows string) procedure.Posted) string {
 	if c.usesNewPath("members left by the record") { // others may have left since the case was filed
 		left = c.countMembers(left)

@@ -29,8 +29,8 @@ type Case struct {
 // isOver reports whether the case has ended or failed, so that verbs must do nothing. It is false during the cleanup.
 func (c Case) isOver() bool { return !c.aborting && c.caseState.isOver() }
 
-// openWithFacts decodes the facts of a filing into matter and opens its case. A corrected application replaces matter. describe returns
-// what the case itself needs of matter.
+// openWithFacts decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe must
+// return the general Facts, such as title and communities, of the current *matter.
 func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts) (Case, error) {
 	read := func(raw json.RawMessage) (Facts, error) {
 		var decoded F
@@ -99,7 +99,7 @@ func (f *caseState) followClock(ctx workflow.Context) {
 // setClock replaces the mapping from engine time to case time, which makes every wait reset its timer.
 func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
 
-// receiveClock applies a clock signal that arrived together with a command: update handlers run before other coroutines.
+// receiveClock applies all pending clock signals without blocking. Update handlers need it: they run before followClock does.
 func (f *caseState) receiveClock() {
 	for {
 		var k procedure.Clock
@@ -110,8 +110,8 @@ func (f *caseState) receiveClock() {
 	}
 }
 
-// Decide runs a stage and returns its answer. It opens tasks for one holder, or for several according to Stage.Sign, and sends reminders and
-// escalations while it waits.
+// Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for one holder,
+// or for several according to Stage.Sign, and sends reminders and escalations while it waits.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	r := c.runRound(stage, opts...)
 	if r == nil {
@@ -120,8 +120,8 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	return r.answer
 }
 
-// usesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. A case
-// that passed this point on older code keeps the old path. Call it before the first command that differs.
+// usesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. It is
+// false if the case is over or passed this point on older code. Call it before the first command that differs.
 func (c Case) usesNewPath(change string) bool {
 	return !c.isOver() && c.isNew(c.ctx, change)
 }
@@ -239,7 +239,7 @@ func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basi
 	c.Post(n)
 }
 
-// CopyTo sends the case to a body for information (抄送).
+// CopyTo sends the case for information (抄送) to each holder of seat, with the note why. target is the unit of a seat at AtTarget.
 func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	if c.isOver() {
 		return
@@ -253,7 +253,7 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	}
 }
 
-// Enter writes a row into a register (台账). The recorder adds the values.
+// Enter emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
 func (c Case) Enter(row procedure.Registered) {
 	if !c.isOver() {
 		c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row)

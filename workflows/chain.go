@@ -18,7 +18,8 @@ func One(stage procedure.Stage, opts ...Option) Step {
 	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round { return c.runRound(stage, slices.Concat(opts, again)...) }}
 }
 
-// Side returns a step that runs stages in parallel and ends when all have ended.
+// Side returns a step that runs stages in parallel and waits for all. Its answer is that of the last stage listed, unless one is
+// returned or taken back; so an answer that stops the chain has no effect in the other stages.
 func Side(stages ...procedure.Stage) Step {
 	return Step{stages, func(c Case, _ []Option) *round {
 		rounds := make([]*round, len(stages))

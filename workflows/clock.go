@@ -111,7 +111,7 @@ func (c Case) startClockFrom(anchor time.Time, name, title string, span procedur
 	return c.addClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
 }
 
-// Pause pauses a named clock for a ground; wait says on whom the case waits.
+// Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
 func (c Case) Pause(name, ground, wait string) {
 	if k := c.runningClock(name); k != nil && !c.isOver() {
 		c.pauseClock(c.ctx, k, ground, wait, procedure.SystemEngine, "")
@@ -119,7 +119,7 @@ func (c Case) Pause(name, ground, wait string) {
 	}
 }
 
-// Resume restarts a named clock with exactly the days that remained. A pause ordered by an official must be lifted by an official.
+// Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official has paused it too.
 func (c Case) Resume(name string) {
 	k := c.runningClock(name)
 	if k == nil || !k.held || c.isOver() {
@@ -133,7 +133,7 @@ func (c Case) Resume(name string) {
 	c.fail(err)
 }
 
-// Extend gives a named clock more time (延期). A period of another unit is counted from its end.
+// Extend lengthens the named clock's period by by (延期). If their time units differ, by is counted from the current deadline.
 func (c Case) Extend(name string, by calendar.Period) {
 	k := c.runningClock(name)
 	if k == nil || c.isOver() {
@@ -171,7 +171,7 @@ func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
 	f.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
 }
 
-// pauseClock records the pause of a clock. The caller sets held or ordered.
+// pauseClock records the pause of a clock that is not paused yet, and clears its tasks' deadlines. The caller sets held or ordered.
 func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
 	if k.isPaused() {
 		return
@@ -182,8 +182,8 @@ func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait stri
 	f.redateTasks(ctx, k, true)
 }
 
-// resumeClock recomputes a clock's deadline and alarms without its pauses. It reports whether this call resumed the clock: during
-// the computation another command may have resumed it, or the case may have ended.
+// resumeClock ends a clock's pause, and recomputes and records its deadline, alarms and task dates. It reports whether this call
+// resumed the clock: during the computation another command may have resumed it, or the case may have ended.
 func (c Case) resumeClock(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(k.pauses)
@@ -202,7 +202,7 @@ func (c Case) resumeClock(ctx workflow.Context, k *clock, by procedure.Actor, co
 	return true, nil
 }
 
-// redateTasks records the new deadline of each open task on a clock; none while the clock is paused.
+// redateTasks records a new deadline for each open task on clock k. If paused is set, it records that the tasks have no deadline.
 func (f *caseState) redateTasks(ctx workflow.Context, k *clock, paused bool) {
 	for _, t := range f.liveTasks() {
 		if t.round.clock == k {

@@ -106,7 +106,7 @@ func (c consentCase) countRollImports(ctx workflow.Context) {
 	}
 }
 
-// requireReadySince is requirePollReady for cases that take the new path of change, and does nothing for others.
+// requireReadySince returns requirePollReady(shown) if the case passes the version gate change, and otherwise an empty check.
 func (c consentCase) requireReadySince(change string, shown *time.Time) Option {
 	if !c.usesNewPath(change) {
 		return Provided(nil)
@@ -143,8 +143,8 @@ func (c consentCase) askOrganiser(s procedure.Stage, opts ...Option) procedure.A
 	return c.Decide(c.matter.Stage(s), opts...)
 }
 
-// askPartyAdvice has the Party decide whether the matter goes to a vote. The residents' committee is heard in parallel unless it
-// is the proposer. Its silence is noted, and a refusal by the Party closes its task.
+// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
+// an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
 func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
 	pieces := []func(Case){func(k Case) { answer = consentCase{k, c.matter, c.rolls}.askOrganiser(consent.Advice) }}
 	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
@@ -305,7 +305,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	return t
 }
 
-// showDecision publishes a notice with the display period of a result, without waiting for it. title follows the matter's title.
+// showDecision publishes a notice of kind what with a result's display period, without waiting. title is appended to the matter's.
 func (c consentCase) showDecision(what, title, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)

@@ -63,8 +63,8 @@ func (c Case) askSecondEntry(s *secondEntry) {
 	c.updateSearchIndex(c.ctx)
 }
 
-// countAfterEntry has the organiser confirm that every paper ballot is entered, and then counts. It asks again if one was begun between
-// the answer and the count.
+// countAfterEntry has the organiser confirm that every paper ballot is entered, and returns the count. It asks again while the
+// count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
 		c.askOrganiser(consent.SealedCount(), About(why), requirePollReady(nil))

@@ -52,7 +52,7 @@ func (c conventionCase) holdAssembly() {
 	}
 }
 
-// displayNotice publishes a notice and waits for its display period.
+// displayNotice publishes the notice of kind what, and waits for its display period. figure is the rule pack's key for the days.
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
 	title, notice := c.matter.DisplayNotice(what)

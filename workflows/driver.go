@@ -33,13 +33,13 @@ type driver struct {
 	clock procedure.Clock
 	woken bool // an input has arrived since the driver last checked
 
-	results   []Move // of calls
+	results   []Move // the results of calls that are not yet applied
 	signals   []Move
 	requests  []*request
 	cancelled bool
 
 	timer *engineTimer
-	due   time.Time // of the last timer that Temporal has fired
+	due   time.Time // the due time of the last timer that Temporal has fired
 
 	writing   bool
 	missing   bool  // the recorder lacks events that replies have carried
@@ -137,7 +137,7 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	return true
 }
 
-// applyInput stamps a move that has just arrived with the time, and applies it.
+// applyInput applies a new input (a Move) to the case at the current case time, and notes that this run has made progress.
 func (d *driver) applyInput(ctx workflow.Context, m Move) {
 	m.At = d.now(ctx)
 	d.senders = len(d.requests)

@@ -98,7 +98,7 @@ func (d *driver) firstTimer() *Timer {
 	})
 }
 
-// dueTimer returns the timer to fire now, or nil. A command that the API accepted before that moment goes first.
+// dueTimer returns the first timer if it is due. It returns nil while a command that the API accepted before then is queued.
 func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	t := d.firstTimer()
 	if t == nil || t.Until.After(laterOf(d.now(ctx), d.due)) {
@@ -110,7 +110,7 @@ func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	return t
 }
 
-// setTimer has Temporal wake the driver for the first timer of the case. While the case is busy, a timer that fires earlier stays.
+// setTimer sets the one Temporal timer to the case's earliest timer, or cancels it. While the case is busy, an earlier one is kept.
 func (d *driver) setTimer(ctx workflow.Context) {
 	first := d.firstTimer()
 	if d.timer != nil {

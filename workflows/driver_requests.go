@@ -25,8 +25,8 @@ func (d *driver) acceptRequests(ctx workflow.Context) error {
 	return workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, d.queueRequest, options)
 }
 
-// validateRequest validates a command that would be next, so that a refusal leaves no trace in the history. Any other is checked
-// at its turn.
+// validateRequest validates a command that can be applied at once, so that a refusal leaves no trace in the history. It returns
+// nil for a command that must queue, which takeRequest validates later.
 func (d *driver) validateRequest(cmd procedure.Command) error {
 	if len(d.requests) > 0 || !d.isReady() || d.nextRun != nil {
 		return nil
@@ -49,7 +49,7 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 	return r.reply, r.err
 }
 
-// isReady reports whether every earlier input has had its effects.
+// isReadyForCommand reports whether the case is idle and no command is being applied.
 func (d *driver) isReady() bool { return !d.acting && d.kase.isIdle() }
 
 // takeRequest takes the next queued command if the case is ready for one, and reports whether it did. It refuses an invalid
@@ -74,8 +74,8 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 	return true
 }
 
-// sendReply answers the current command once it has had its effects, and reports whether it did. The sender records the remaining
-// events.
+// sendReply answers the current command once it has been applied or refused, and reports whether it did. The reply carries the
+// events that are not stored yet, and the command's sender stores them.
 func (d *driver) sendReply() bool {
 	if len(d.requests) == 0 || !d.requests[0].taken || d.acting {
 		return false
@@ -103,7 +103,7 @@ func (d *driver) finishRequest(reply procedure.Reply, err error) {
 	r.done = true
 }
 
-// handBackRequests ends the updates that this run will not answer. That is no refusal: their commands stay pending.
+// handBackRequests fails all queued updates with CodeContinuing if continues, else CodeRunFailed. Their commands stay pending.
 func (d *driver) handBackRequests(ctx workflow.Context, continues bool) {
 	code := record.CodeRunFailed
 	if continues {

@@ -58,7 +58,7 @@ func (d *driver) endRun(next newRun) {
 	d.barrier = d.kase.seq
 }
 
-// requeueSignals takes back the signals that the case has not read, since a checkpoint does not hold them.
+// requeueSignals copies the case's unread signals to the front of the driver's queue, since a checkpoint does not hold them.
 func (d *driver) requeueSignals() {
 	var unread []Move
 	for _, name := range caseSignals {

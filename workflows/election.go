@@ -155,7 +155,7 @@ func (c electionCase) selectCandidates() {
 	}
 }
 
-// nominate has people nominated and vetted until enough are eligible, and preselects if there are too many.
+// nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
 func (c electionCase) nominate() {
 	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name { // a replacement has as long as the vetting
 		about := c.awaitPartyElection()
@@ -318,9 +318,8 @@ func (c electionCase) reviewResult() procedure.Answer {
 	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))
 }
 
-// arrangeNextBallot has the day of another ballot set, and publishes it. last is the day from which its period counts. If short
-// says that it has too few candidates, people can be nominated first. It returns false if a withdrawal outdates the last result
-// meanwhile.
+// arrangeNextBallot has another ballot's day set, and publishes it. The task's period counts from election day; only older
+// histories use last. short allows further nominations first. It returns false if a withdrawal outdates the last result meanwhile.
 func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	if last != c.matter.Day && c.usesNewPath("another ballot is due from the election day") {
 		last = c.matter.Day

@@ -22,7 +22,7 @@ type boxState struct {
 	pending int          // how many of them are not yet applied to the ballot
 }
 
-// watchStations returns the state of the polling stations, and has each amendment about a station published and applied to it.
+// watchStations returns a new boxState, and registers its applyDecision for each amendment about a polling station.
 func (c Case) watchStations(decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided}
 	for _, stage := range election.IncidentStages() {

@@ -38,8 +38,8 @@ func (c electionCase) isResultOutdated() bool {
 	return c.Amendments(election.LateLeave) != c.poll.ballot.retirements
 }
 
-// holdBallot holds the n-th ballot unless it has been counted, and returns the latest result with its ballot's number and kind.
-// If this ballot needs another day, that is the previous result; a first ballot then ends as if turnout were too low.
+// holdBallot holds ballot n unless it has been counted, and returns the latest result with its ballot's number and kind. If ballot
+// n is cancelled and needs another day, it returns the previous ballot's result or, for a first ballot, ElectionTooFew and n-1.
 func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
 	b := &c.poll.ballot
 	for n > b.counted && !c.isOver() {
@@ -86,7 +86,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 	return j.Counted
 }
 
-// replaceRetired has further people nominated before a failed ballot is repeated, if those who left during it leave too few (art. 18).
+// renominateAfterWithdrawals has further people nominated if withdrawals during a ballot have left too few candidates (art. 18).
 func (c electionCase) replaceRetired() {
 	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.isOver() {
 		c.renominate()
@@ -107,8 +107,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	return voided
 }
 
-// takeLacking reports whether the last answer has left too few candidates, and clears that flag: an answer without the form does
-// not replace the facts.
+// takeTooFewCandidates returns and clears the fact Lacking, which says that the last answer left too few candidates. An answer
+// without a form does not replace the facts, so the flag would otherwise stay set.
 func (c electionCase) takeLacking() (few bool) {
 	few, c.matter.Lacking = c.matter.Lacking, false
 	return few

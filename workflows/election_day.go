@@ -25,7 +25,7 @@ func (c electionCase) applyNewDay() {
 		})
 }
 
-// redatePlanned moves the deadline of each open task that is due on a day of the election plan to that step's new day.
+// redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
 func (c electionCase) redatePlanned() {
 	for _, t := range c.liveTasks() {
 		k, day := t.round.clock, c.matter.Due(t.round.stage.Name)
@@ -47,8 +47,8 @@ func (c electionCase) watchDayMoves() func() bool {
 	return func() bool { return moves() != before }
 }
 
-// preparePoll prepares the vote and waits for its day. Meanwhile residents meet the candidates, and candidates may still withdraw; neither
-// holds up the poll. It returns false when the day has passed before the preparations ended.
+// preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if meet is
+// set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.usesNewPath("open until the poll"), false
 	polls := func() bool { return polling }
@@ -95,7 +95,7 @@ func (c electionCase) publishArrangements() {
 	c.poll.arranged = true
 }
 
-// listProxies asks for the list of proxies. Where nobody has one, the task ends unanswered when the election day begins.
+// askForProxies asks for the list of proxy voters until moved is true. If there are none, the task also ends on election day.
 func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.usesNewPath("proxies end at the poll") {
 		return c.decideByPlan(election.Proxies, Until(moved))
@@ -131,7 +131,8 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	return inTime
 }
 
-// awaitPoll waits for *day, which an amendment may move, and for pending preparations. It returns false if those outlast the day.
+// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what names the wait. It
+// returns false if they outlast the day, or the day began with too few candidates and the rules then forbid the vote.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	for again := true; again && !c.isOver() && !c.isResultOutdated(); {
 		dayMoved := c.watchDayMoves()

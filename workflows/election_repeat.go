@@ -48,8 +48,8 @@ func (c electionCase) prepareRepeat() {
 	c.publishFinalList()
 }
 
-// repeatFromCommittee prepares a repeated election from the choice of the election committee to the list of candidates. Only the
-// audit of the outgoing chair is not repeated. A partial repeat is prepared as a by-election.
+// repeatFromCommittee prepares a repeated election from the choice of the election committee to the list of candidates, and makes
+// it irrevocable. Only the audit of the outgoing chair is not repeated. A partial repeat is prepared as a by-election.
 func (c electionCase) repeatFromCommittee() {
 	if c.matter.Partial {
 		c.prepareByElection()

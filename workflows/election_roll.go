@@ -44,7 +44,7 @@ func (c electionCase) markRollIfOutdated() {
 	}
 }
 
-// renewRoll has an outdated roll verified and published anew.
+// renewRoll calls republishRoll until the roll is no longer outdated. It returns at once if another lane is already doing so.
 func (c electionCase) renewRoll() {
 	if !c.roll.outdated || c.roll.renewing {
 		return

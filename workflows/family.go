@@ -209,7 +209,7 @@ func (c Case) applyFamilySignals() {
 	}
 }
 
-// linkFiledCase adds a case that was filed about this one as a child, or updates whether it holds this one.
+// linkFiledCase records a case that was filed about this one as a child. For a known child it only updates the flag Holds.
 func (c Case) linkFiledCase(j procedure.Joining) {
 	for _, child := range c.children {
 		if child.Case == j.Case {
@@ -233,8 +233,8 @@ func (c Case) Join(holds bool) {
 	c.notifyLinkedCase(c.filing.Parent.Case, news)
 }
 
-// Demand signals the parent case to run its OnDemand handler for answer now; Ask takes effect only when this case ends. The signal
-// is ignored if the parent has ended.
+// Demand signals the parent case to run its OnDemand handler for answer now, whereas Case.Ask defers that until this case ends.
+// The signal is ignored if the parent has ended.
 func (c Case) Demand(answer procedure.Answer) {
 	if !c.isOver() && c.filing.Parent != nil {
 		c.notifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
@@ -294,7 +294,7 @@ func (c Case) notifyFamilyOfEnd(ctx workflow.Context, early bool) {
 	}
 }
 
-// decider returns the actor who gave the round's answer; zero if it ended by silence.
+// decider returns the actor of the first task that gave the round's answer, or the zero Actor if no task gave it.
 func (r *round) decider() procedure.Actor {
 	for _, t := range r.tasks {
 		if t.state == taskDone && t.answer == r.answer {

@@ -79,8 +79,8 @@ type flowCase struct {
 	frame  *frame // this lane's current frame
 }
 
-// usesNewPathFromNow is usesNewPath with a new gate for each call, so that a case that passed earlier calls on older code
-// switches at the next.
+// usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike usesNewPath it decides anew at each
+// call, so a running case switches at its first call after an upgrade, and then stays on the new path.
 func (c flowCase) usesNewPathFromNow(change string) bool {
 	if c.changes[change] < 0 {
 		return !c.isOver()
@@ -93,7 +93,7 @@ func (c flowCase) usesNewPathFromNow(change string) bool {
 	return true
 }
 
-// formValues returns the current values of the form and the case's communities. The fields of lanes are empty: see flow.Walk.Known.
+// formValues returns the form's current values and the case's communities. Fields filled in per lane are empty: see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
 	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...)
 }
@@ -104,8 +104,8 @@ type answeredStep struct {
 	round *round
 }
 
-// walk runs the lines of a frame until its list ends or is left, and returns the final position. A frame that was restored from a
-// checkpoint resumes its current line.
+// walk runs a frame's lines (the steps of a definition) until its list ends or a line jumps out, removes the frame, and returns
+// the final position. A frame that was restored from a checkpoint resumes its current line.
 func (c flowCase) walk(f *frame) flow.Walk {
 	defer c.popFrame(f)
 	c.frame = f
@@ -168,7 +168,7 @@ func (c flowCase) walk(f *frame) flow.Walk {
 	return f.Walk
 }
 
-// beginLine begins the current line of a frame, and reports whether its condition holds.
+// beginLine copies the current form into f, marks f's current line as reached, and reports whether that line's condition holds.
 func (c flowCase) beginLine(f *frame) bool {
 	f.form = c.formValues()
 	carried := f.values().Hold(f.line().When)
@@ -194,7 +194,8 @@ func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) pr
 	return stage
 }
 
-// runStageLine runs a round of a line's stage. led is the round whose answer can be taken back meanwhile.
+// runStageLine runs one round of a line's stage and returns it, or nil if the case is over. led is the preceding round, whose
+// answer can be taken back meanwhile; again holds extra options for a stage that is asked again.
 func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, again []Option) *round {
 	s, stage := line.Ask, c.stageWithOfferedAnswers(line, values)
 	unit, subject := values.Get(flow.Unit), c.period

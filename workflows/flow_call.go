@@ -52,7 +52,8 @@ func (c flowCase) callSystem(line flow.Line) {
 	}
 }
 
-// startSystemCall starts the activity of a call, and records its result unless it was stopped. A persistent call starts when its task is open.
+// startSystemCall starts a call to another system in the background, and records its result unless it is stopped. The call waits
+// while the case is suspended and, with request.Persistent, until the round that follows up the earlier failure has opened.
 func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
 	ctx, stop := workflow.WithCancel(c.ctx)
 	s := &systemCall{stop: stop}
@@ -85,7 +86,8 @@ func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
 	return s
 }
 
-// attemptSystemCall runs the activity of a call. A suspension of the case cancels it.
+// attemptSystemCall records pending events, calls the other system, and stores in failure why that failed, or "". suspended is
+// true if the call was skipped or cancelled, because the case was suspended or ended or ctx was cancelled.
 func (c flowCase) attemptSystemCall(ctx workflow.Context, request procedure.SystemCall, failure *string) (suspended bool, err error) {
 	c.recordEvents(ctx) // the activity reads the form from the record, and the receiver may read the case
 	if ctx.Err() != nil || c.isOver() || c.suspended != nil {

@@ -81,12 +81,12 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 // maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has failed at twenty.
 const maxSearchableWalks = 8
 
-// outgrowsSearch reports whether the case has no journal, and too many lanes for recovery to find its inputs from its event log.
+// hasTooManyLanesToRecover reports whether a case without a journal has too many lanes to be rebuilt from its event log.
 func (c flowCase) outgrowsSearch() bool {
 	return len(c.frames.active) > maxSearchableWalks && !c.player.isPlaying() && c.ctx.Value(earlierRunKey{}) != nil
 }
 
-// prepareUnjournalledEnd records the events of a run that an earlier release began, and reports whether the run can end now.
+// prepareUnjournalledEnd waits until a run without a journal has recorded all events, and reports whether it can save a checkpoint.
 func (c flowCase) prepareUnjournalledEnd() bool {
 	info := workflow.GetInfo(c.ctx)
 	length := info.GetCurrentHistoryLength()
@@ -201,7 +201,7 @@ func (c flowCase) restoreCheckpoint(s *flowCheckpoint) *frame {
 	return root
 }
 
-// restoreFrame restores a walk and those within it. outer is the lane of the walk around it.
+// restoreFrame rebuilds and registers the frame of track t and its nested frames. outer is the enclosing frame's lane.
 func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Line, outer *lane) *frame {
 	saved := s.Frames[t.ID]
 	l := outer
@@ -227,6 +227,7 @@ func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Lin
 	return f
 }
 
+// restoreFlowRound rebuilds a saved round on lane l and registers its tasks with the case. It returns nil if saved is nil.
 func (c flowCase) restoreFlowRound(saved *savedFlowRound, l *lane) *round {
 	if saved == nil {
 		return nil

@@ -6,14 +6,14 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// frame is a walk in progress. A migration replaces its list and its track while its coroutine is parked.
+// frame is the state of one list of lines that is being run. A migration replaces its list and its track while its coroutine is parked.
 type frame struct {
 	*flow.Track
 	list  []flow.Line
 	form  flow.Values  // the form's values when the current line began
 	last  answeredStep // the answer that can be taken back
 	lane  *lane
-	round *round // of the current line, while it is open
+	round *round // the current line's round, while it is open
 
 	learnt     flow.Values // values set by the current line's lanes that have ended
 	repetition repetition  // the progress of the current line, if it repeats
@@ -27,7 +27,7 @@ func (f *frame) takeRestored() bool {
 	return restored
 }
 
-// framesWithin returns the walks in progress within the current line of a frame.
+// framesWithin returns the active frames directly nested in f's current line, such as its parallel branches.
 func (c flowCase) framesWithin(f *frame) []*frame {
 	var within []*frame
 	for _, t := range f.Done[len(f.Done)-1].Inner {
@@ -47,7 +47,7 @@ type frames struct {
 	begun  int
 }
 
-// pushFrame starts a frame for list within the current line of c.frame.
+// pushFrame registers and returns a frame for list, nested in the current line of c.frame. known holds the values set so far.
 func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 	c.frames.begun++
 	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.lane}
@@ -68,6 +68,7 @@ func (c flowCase) popFrame(f *frame) {
 	c.frames.active = slices.DeleteFunc(c.frames.active, func(o *frame) bool { return o == f })
 }
 
+// frameOf returns the active frame that has the track's ID, or nil.
 func (c flowCase) frameOf(t *flow.Track) *frame {
 	if i := slices.IndexFunc(c.frames.active, func(f *frame) bool { return f.ID == t.ID }); i >= 0 {
 		return c.frames.active[i]

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// forSet says for which unit and period the fields of a round are filled in.
+// forSet returns the option that tells a round for which unit and period its fields are filled in.
 func forSet(set procedure.Set) Option { return func(a *askOptions) { a.set = set } }
 
 // takeFilledFields adds the numbers in the form that came with a round's answer to c.sets, and returns the values of the fields that
@@ -22,7 +22,7 @@ func (c flowCase) takeFilledFields(r *round) flow.Values {
 	return c.flow.Own(r.stage.Name, facts.Values)
 }
 
-// runLineWithTotals wraps runLine: it clears the fields of the line's lanes first, and adds their totals to the result.
+// runLineWithTotals calls runLine. If the line's lanes fill in fields, it clears those first and adds their totals to the result.
 func (c flowCase) runLineWithTotals(line flow.Line, values, known flow.Values) flow.Result {
 	reset := c.flow.InitialLaneValues(line)
 	if reset == nil {

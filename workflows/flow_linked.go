@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// runChildCase opens a child, waits for it and returns its decision. If the child cannot be filed or ends without a decision, its
-// applicant is asked to try again, with a new child, or to end this case.
+// runChildCase opens a child, waits for it and returns its decision, or Rejected if this case or lane ends first. If the child
+// cannot be filed or ends without a decision, its applicant is asked to try again, with a new child, or to end this case.
 func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	name, o := line.Name, line.Open
 	over := flow.Result{Answer: procedure.Answer(procedure.Rejected)} // returned when this case or this lane has ended
@@ -86,7 +86,7 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *Subcase, subject, givenU
 	return true
 }
 
-// voteFigures returns what later lines read of a vote or an election that has been decided.
+// voteFigures returns the figures of a child's vote or election as values for later lines, with the winners if a line uses them.
 func (c flowCase) voteFigures(line flow.Line, child *procedure.Child) flow.Values {
 	var winners string
 	if c.flow.ReadsWinners(line.Name) {
@@ -95,7 +95,7 @@ func (c flowCase) voteFigures(line flow.Line, child *procedure.Child) flow.Value
 	return line.Figures(*cmp.Or(child.Outcome.Vote, &procedure.VoteResult{}), winners)
 }
 
-// noteFiling stores the command id of an answer that comes with the form of a child.
+// noteFiling stores cmd's id under task t if its answer files a child case, so that the child can be opened with cmd's form.
 func (f *family) noteFiling(t *task, cmd procedure.Command) {
 	if o, _ := t.round.stage.Option(cmd.Answer); o.Opens == nil {
 		return

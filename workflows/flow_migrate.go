@@ -27,7 +27,7 @@ func (c flowCase) position() (flow.Position, error) {
 	return p, nil
 }
 
-// withRounds returns a copy of a track with the state of its open stages.
+// withRounds returns a copy of track t (the lines run so far) in which Asking describes each open round: clock, answers, signers.
 func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 	out := *t
 	out.Done = nil
@@ -110,8 +110,8 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	return nil
 }
 
-// adoptTrack moves the frames in progress to their tracks in the new version. Each open round is either ended so that its stage is
-// asked again, or renewed and added to event.
+// adoptTrack switches the active frames to track t and the lines in list, which belong to the definition's new version. Each open
+// round is either ended so that its stage is asked again, or updated by renewRound and added to event.
 func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
 	f := c.frameOf(t)
 	if f == nil {

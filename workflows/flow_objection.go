@@ -10,7 +10,8 @@ import (
 
 // Objections to a notice on display. Only definitions of format 2 take them, so no earlier history meets this code.
 
-// displayForObjections displays a notice and takes objections until its period ends. It returns Opposed or Unopposed.
+// displayForObjections displays a notice and takes objections until its period ends. It returns Opposed if an objection is still
+// unanswered then, and otherwise Unopposed.
 func (c flowCase) displayForObjections(name string, notice procedure.Posted, n flow.Notice) procedure.Answer {
 	span := c.registerSpan(*n.For)
 	notice.Until = c.lastDay(notice.Title, span)

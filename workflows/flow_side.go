@@ -31,8 +31,8 @@ type branch struct {
 	restored *frame // nil: it has not begun
 }
 
-// runInParallel walks lists in parallel, each with its own values. It returns the values that they set, or the line that one
-// jumped to.
+// runInParallel runs each lists[i] on its own lane, with the values known plus own[i], or resumes the restored lanes. It returns
+// the line that one jumped to, if any, and the values that they set; a lane with own values passes them on only if it jumps.
 func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
 	f := c.frame
 	var branches []branch

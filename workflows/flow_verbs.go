@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// runLine runs a line that is not a stage.
+// runLine runs a definition's line that is not a stage. known holds the values set by earlier lines; values adds the form's.
 func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result {
 	switch {
 	case len(line.Side) > 0:
@@ -62,7 +62,7 @@ func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
-// registerSpan adds a period to the case's figures, where the verbs look it up, and returns its Span.
+// registerSpan stores a period's length in c.filing.Figures and returns a Span that refers to it, as Start and Show require.
 func (c flowCase) registerSpan(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
 	c.filing.Figures[figure] = int64(p.N)
@@ -76,6 +76,7 @@ func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	return day
 }
 
+// applyClockAct starts, stops, pauses, resumes or extends a clock, as a says. A clock that already runs is not started again.
 func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
@@ -167,6 +168,7 @@ func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
 	c.awaitUnlessPast(waiting)
 }
 
+// awaitUnlessPast records the wait w and blocks until w.Until or the lane's cancellation. It does nothing if w.Until has passed.
 func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
 	if w.Until.After(c.now(c.ctx)) {
 		c.Await(w, c.isLaneCancelled)
@@ -180,7 +182,7 @@ type repetition struct {
 	Known flow.Values   `json:"known,omitempty"`
 }
 
-// runRepetition runs a line `every`. All periods count from its first day, so a late period does not move the next.
+// runRepetition runs the body of an `every` line after each period. All periods count from the first day, so none is moved by delays.
 func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	f := c.frame
 	if !f.restored {

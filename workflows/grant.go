@@ -64,13 +64,13 @@ func (p *grantFunds) allocate(place int, fen int64) {
 	p.unallocated -= fen
 }
 
-// onLane returns the same call for use on k's lane.
+// onLane returns a copy of c that runs on k's lane and shares c's state.
 func (c grantCase) onLane(k Case) grantCase {
 	c.Case = k
 	return c
 }
 
-// postNotice publishes a notice. Between the call and its result, it also sets the notice for an early end.
+// postNotice publishes the notice with the code what. The call for projects also sets c.abortNotice, and its result clears it.
 func (c grantCase) postNotice(what string) {
 	if c.isOver() {
 		return

@@ -55,6 +55,7 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
+// isTerminated reports whether an amendment has ended the project early. The case itself goes on to settle the accounts.
 func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
 
 func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) procedure.Answer {
@@ -71,6 +72,7 @@ func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(proced
 	}
 }
 
+// awaitUnlessTerminated waits until the given time or the project's termination. what is the wait's code; s gives its basis and segment.
 func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.isTerminated)
 }
@@ -96,7 +98,7 @@ func (c projectCase) runAcceptance() {
 	}
 }
 
-// settleAccounts has the balance of spent and paid money paid or refunded. It returns the refund in fen.
+// settleAccounts runs the settlement stage, then has the difference between spending and instalments paid or refunded. back is the refund in fen.
 func (c projectCase) settleAccounts() (back int64) {
 	c.Decide(project.Settlement)
 	if c.matter.Paid != nil { // an instalment may have been reduced

@@ -58,7 +58,7 @@ func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedu
 	return c.buildReply(c.storeReceipt(r)), nil
 }
 
-// asHandler returns the case for the coroutine of a command.
+// asHandler returns a Case with the same state, ctx and an empty lane, for the coroutine that handles a command.
 func (c Case) asHandler(ctx workflow.Context) Case {
 	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 }
@@ -106,7 +106,7 @@ func (f *caseState) storeReceipt(r procedure.Receipt) procedure.Receipt {
 	return r
 }
 
-// buildReply returns the reply to a command, with the events that its sender must record.
+// buildReply returns a command's reply with the pending events, and marks those as handed to the sender, who must record them.
 func (f *caseState) buildReply(r procedure.Receipt) procedure.Reply {
 	f.safe = f.seq
 	return procedure.Reply{Receipt: r, Events: slices.Clone(f.pending)}

@@ -86,7 +86,7 @@ func (c Case) urge(cmd procedure.Command) {
 	}
 }
 
-// checkPrecondition refuses an answer whose precondition is not met, or whose task was answered while that check ran.
+// checkPrecondition refuses an answer if the round's precondition fails or cmd became invalid meanwhile. Helpers and signers are exempt.
 func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
@@ -97,8 +97,8 @@ func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	return c.checkCommand(cmd)
 }
 
-// moveTask gives a task to another holder, or to a new user in the same post, and records that. A missed deadline stays with the
-// former holder, and the new holder of an overdue task gets a deadline of their own.
+// moveTask gives a task to another holder, or a new user in the same post, and records that with the recusal that caused it, if
+// any. A missed deadline stays with the former holder, and the new holder of an overdue task gets a deadline of their own.
 func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.noteMissedDeadline(c.ctx, t)
 	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay

@@ -39,6 +39,7 @@ type journal struct {
 	refusal error // why the last command was refused, or nil
 }
 
+// newJournal returns an empty journal for the case that the workflow function carry will run on filing. It starts nothing.
 func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *journal {
 	j := &journal{player: newPlayer(), caseWorkflow: carry, filing: filing, changes: map[string]bool{}}
 	j.player.journal = j
@@ -54,7 +55,7 @@ func (f *caseState) journal() *journal {
 	return f.player.journal
 }
 
-// replay applies a move of an earlier run.
+// replay applies a move (one input of the case) of an earlier run again, taking the code paths that the move recorded.
 func (j *journal) replay(ctx workflow.Context, m Move) {
 	for _, change := range m.New {
 		j.changes[change] = true
@@ -64,7 +65,7 @@ func (j *journal) replay(ctx workflow.Context, m Move) {
 	j.replaying = false
 }
 
-// apply runs the case on one move, and attaches the moves so far to the first event that comes of it.
+// apply stores a move, feeds it to the case and waits until all coroutines block. The first resulting event gets the unattached moves.
 func (j *journal) apply(ctx workflow.Context, m Move) {
 	before := j.lastSeq()
 	j.moves = append(j.moves, m)
@@ -273,7 +274,7 @@ func (j *journal) emittedEvents() []procedure.Event {
 }
 
 // nextEventlessMove returns a move that may have followed the last event without emitting one: recording ends, a signal is sent,
-// or a watched period expires.
+// or a watched period expires by now. It returns false if there is none.
 func (j *journal) nextEventlessMove(now time.Time) (Move, bool) {
 	for _, c := range j.blocked.Calls {
 		if c.Activity == nil {

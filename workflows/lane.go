@@ -34,8 +34,7 @@ func (f *caseState) newDetachedLane() *lane {
 	return &lane{name: strconv.Itoa(1 + f.detachedLanes)}
 }
 
-// chainOwner returns the nearest lane, from l upwards, that runs a chain, or else l. Parallel work in a step belongs to that
-// step.
+// chainOwner returns the nearest of l and its ancestors that runs a chain of stages (Case.Chain), or l if none does.
 func (l *lane) chainOwner() *lane {
 	for o := l; o != nil; o = o.parent {
 		if len(o.chain) > 0 {
@@ -60,7 +59,7 @@ func (l *lane) isWithin(top *lane) bool {
 	return false
 }
 
-// openTasksOn returns the open tasks of a lane and its descendants.
+// openTasksOn returns the open and blocked tasks of a lane and its descendants.
 func (f *caseState) openTasksOn(l *lane) []*task {
 	return slices.DeleteFunc(f.liveTasks(), func(t *task) bool { return !t.round.lane.isWithin(l) })
 }

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// PublishList publishes a new version of the district's list, with a notice. An item that has left the list since its change was
-// proposed stays off it, and the notice says so.
+// PublishList publishes a new version of the district's task list (清单) with a notice, unless changes is empty. It drops changes
+// to items that have left the list meanwhile, and the notice says so after the reason why.
 func (c Case) PublishList(why string, changes []procedure.ListChange) {
 	if c.isOver() || len(changes) == 0 {
 		return

@@ -27,6 +27,7 @@ func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
 	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
 }
 
+// isLate reports whether the round's deadline has passed at now, and the task's own deadline too if it has one.
 func (t *task) isLate(now time.Time) bool {
 	return t.round.isOverdue(now) && (t.own == nil || !now.Before(t.own.due))
 }
@@ -150,7 +151,7 @@ func (r *round) taskWithNextOwnAlarm() *task {
 	return first
 }
 
-// superior returns the holder to whom a late task is escalated. For a community's task that is its street, even after a transfer.
+// superior returns to whom a late task is escalated: the superior of the unit first assigned, if known, or else the round's.
 func (t *task) superior() *procedure.Holder {
 	if t.parent != nil {
 		return t.parent.superior()

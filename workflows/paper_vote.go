@@ -31,6 +31,7 @@ func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis pro
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
+// awaitAndHoldBallot waits until day begins, and then opens the n-th ballot, has it counted and returns the result.
 func (c paperVote) awaitAndHoldBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.awaitMoment("polling", "投票日", day.Start(), c.counting.Basis)
 	return c.openAndCountBallot(n, kind, day)

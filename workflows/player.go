@@ -38,7 +38,7 @@ type Call struct {
 	Lane     string // the calling lane, for the activity Plan
 
 	run     func(ctx workflow.Context, result any) error // performs the call in Temporal
-	ctx     workflow.Context                             // of its caller
+	ctx     workflow.Context                             // the caller's context
 	barrier int64                                        // the last event that is recorded before it is made
 	started bool
 	result  *Move
@@ -68,8 +68,8 @@ type Timer struct {
 	fired bool
 }
 
-// Play runs a case's workflow on the inputs of a source, with no side effect, and returns when the source ends. The error is why an input
-// could not be applied, or why the workflow failed.
+// Play runs the workflow function carry on the inputs of source, from the case time start, with no side effect. It returns when
+// the source ends. The error is why an input could not be applied, or why the workflow failed.
 func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) error {
 	p := play(ctx, carry, filing, start, source)
 	return errors.Join(p.err, p.failure)
@@ -128,6 +128,7 @@ func newPlayer() *player {
 	return &player{inboxes: map[string][]json.RawMessage{}, old: map[string]bool{}}
 }
 
+// startWorkflow runs the workflow function carry on a new coroutine, and stores its outcome and error in p when it returns.
 func (p *player) startWorkflow(ctx workflow.Context, carry Func, filing procedure.Filing) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		p.outcome, p.failure = carry(ctx, filing)
@@ -252,7 +253,7 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	return json.Unmarshal(c.result.Value, result)
 }
 
-// sleep blocks until wake is true, the script ends or a move fires the lane's timer. It reports whether the timer fired.
+// sleep registers a timer for l at until, labelled why. It blocks until a move fires it (fired), wake is true or the script ends.
 func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
 	t := &Timer{Lane: l.name, Until: until, Watches: !l.isWithin(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)

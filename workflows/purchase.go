@@ -73,7 +73,7 @@ type purchaseProgress struct {
 	publisher   procedure.Actor // the user who answered the invitation stage of this tender
 }
 
-// onLane returns the same purchase for use on k's lane.
+// onLane returns a copy of c that runs on k's lane and shares c's state.
 func (c purchaseCase) onLane(k Case) purchaseCase {
 	c.Case = k
 	return c
@@ -139,7 +139,7 @@ func (c purchaseCase) runTender() bool {
 	return false
 }
 
-// askAfterFailedRound asks how to go on after a failed round. The deposits of that round are returned meanwhile.
+// askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
 func (c purchaseCase) askAfterFailedRound() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
@@ -186,8 +186,8 @@ func (c purchaseCase) runInvitationStage() {
 	}
 }
 
-// awaitOffers waits until offers close, which a change of the documents may postpone. A 单一来源 first has a period for objections;
-// it returns false if one is upheld.
+// awaitOffers waits until offers close. Meanwhile it publishes changes of the documents, which may postpone that, and passes them
+// to the lots. A sole-source purchase (单一来源) first hears objections; the result is false if one is upheld or a ruling intervenes.
 func (c purchaseCase) awaitOffers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {

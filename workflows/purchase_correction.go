@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// publishCorrections registers the handler that posts a notice for each amendment that corrects an acceptance.
+// registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) publishCorrections() {
 	published := c.matter.Corrected
 	c.OnAmendment(purchase.Correction, func(k Case) {
@@ -16,7 +16,8 @@ func (c purchaseCase) publishCorrections() {
 	})
 }
 
-// rectify has the refused items reworked. It ends early on a termination, or a correction that leaves none refused.
+// rectify has the items refused at an acceptance reworked; part names the milestone. It ends early on a termination, or a
+// correction that leaves none refused.
 func (c purchaseCase) rectify(part Option) {
 	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
 	for !moot() && c.awaitRemedies() {

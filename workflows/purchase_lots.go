@@ -19,7 +19,7 @@ func (c purchaseCase) beginAsLot() {
 	}
 }
 
-// isRepeatingParent reports whether this lot's last answer with a form was repeated from its parent.
+// isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by Case.Repeat.
 func (c purchaseCase) isRepeatingParent() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
@@ -120,7 +120,7 @@ func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
 	return c.filing.Initiator
 }
 
-// forwardRemedies signals to every running lot the holds and outcomes of remedies against the whole purchase.
+// forwardRemedies keeps signalling to every running lot the holds and outcomes of the purchase's 质疑 and 投诉, until ended is true.
 func (c purchaseCase) forwardRemedies(ended func() bool) {
 	type state struct{ holds, ended bool }
 	told := map[[2]string]state{}

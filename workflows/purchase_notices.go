@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// postNotice publishes a notice. While an invitation or an award stands, it also sets the notice for an early end.
+// postNotice publishes the notice with the code what; a lot posts only an excerpt of a notice that repeats its parent's. An
+// invitation or an award also sets c.abortNotice, and the notice of a failed tender clears it.
 func (c purchaseCase) postNotice(what string) {
 	if c.isOver() {
 		return

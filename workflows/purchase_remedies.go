@@ -15,6 +15,7 @@ type remedyCase struct {
 	matter remedy.Facts
 }
 
+// openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
 	k, err := openWithFacts(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
@@ -62,7 +63,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.closeWithRuling("质疑", c.Decide(remedy.Answer, c.dueFromReceipt(remedy.Answer)))
 }
 
-// closeWithRuling closes the case with the decision, and sets what it demands of the purchase.
+// closeWithRuling closes the case with decision a, and passes Next or Anew on to the purchase. what is 质疑 or 投诉, for the result.
 func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.Outcome, error) {
 	switch a {
 	case procedure.Abandon:

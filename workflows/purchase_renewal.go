@@ -20,8 +20,8 @@ func (c purchaseCase) serveAndOfferRenewal() {
 	}, func(k Case) { c.onLane(k).offerRenewal(func() bool { return served }) })
 }
 
-// offerRenewal asks before the year ends whether another follows, and opens its case. It asks again if that case cannot be opened, or is
-// withdrawn while this year's service runs. A termination of this year's contract ends the question, and a renewal that is not signed.
+// offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot be opened, or
+// is withdrawn before served reports the end of this year's service. Terminating this contract ends the task and an unsigned renewal.
 func (c purchaseCase) offerRenewal(served func() bool) {
 	if from := c.matter.RenewsAfter.AddDays(-int(c.filing.Figures["renewal_lead"])).Start(); from.After(c.now(c.ctx)) {
 		c.Await(procedure.Waiting{What: purchase.WaitRenewal, For: "续签考核开始", Court: procedure.Time, Outside: true, Until: &from,

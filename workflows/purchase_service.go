@@ -44,6 +44,7 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
+// isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.
 func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // runService takes a purchase from the first day of service to the evaluation of its performance.

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// signContract waits out the period for challenges, has the contract signed and performs it. It returns false if it is not
-// signed, or an upheld remedy cancels it before the service begins.
+// signAndPerformContract waits out the challenge or display period, has the contract signed, stops the signing clock period, and
+// calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
 func (c purchaseCase) signContract(period *clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
@@ -108,8 +108,8 @@ func (c purchaseCase) holdingRemedy() *procedure.Child {
 	return nil
 }
 
-// awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It reports whether the purchase goes on
-// unchanged.
+// awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It returns false if the case is over or
+// a ruling is pending.
 func (c purchaseCase) awaitRemedies() bool {
 	held := c.holdingRemedy()
 	if held == nil || c.isOver() {
@@ -137,7 +137,7 @@ func (c purchaseCase) pendingRuling() *procedure.Child {
 	return nil
 }
 
-// takeRulings marks the pending rulings as applied and returns what they demand. Anew takes precedence over Next.
+// takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next supplier), else NoAnswer.
 func (c purchaseCase) takeRulings() (asks procedure.Answer) {
 	for child := c.pendingRuling(); child != nil; child = c.pendingRuling() {
 		c.appliedRemedies[child.Case] = true

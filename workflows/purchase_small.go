@@ -95,7 +95,8 @@ func (c smallCase) runContract() procedure.Answer {
 	}
 }
 
-// acceptAndPay repeats the acceptance until the delivery is good and its sum approved, and has it paid.
+// acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
+// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance.
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.dueCountedFrom(c.matter.LastDay, small.Acceptance)
 	for {

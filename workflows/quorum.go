@@ -13,6 +13,7 @@ type voteCount struct {
 	seats, needed, yes, no int64
 }
 
+// countVotes counts the round's seats and the votes needed, for and against. An answer that awaits a later signer is no vote yet.
 func (r *round) countVotes() voteCount {
 	var v voteCount
 	for _, t := range r.tasks {

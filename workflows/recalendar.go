@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// receiveCalendar computes provisional deadlines anew whenever a year's days off have been loaded. Deadlines that depend on loaded
-// years never move by themselves: that is for an administrator to decide (procedure.ActRedate).
+// receiveCalendar loops for ever, and recomputes the provisional deadlines whenever a signal says that a year's holidays are loaded.
+// Other deadlines never move by themselves: that is for an administrator to decide (procedure.ActRedate).
 func (c Case) receiveCalendar(ctx workflow.Context) {
 	loaded := openInbox(ctx, procedure.CalendarSignal)
 	for {

@@ -71,7 +71,7 @@ func (c recallCase) callVote() (street bool) {
 	return true
 }
 
-// holdVote holds the vote, and repeats it while more ballot papers come back than were issued. again publishes the new day.
+// holdVote holds the recall vote until no more papers come back than were issued. It calls again to announce each repeat's day.
 func (c recallCase) holdVote(again func()) procedure.Counted {
 	t := c.awaitAndHoldBallot(1, count.Recall, c.matter.Day)
 	for n := 2; t.Next == rules.NextAnew; n++ {

@@ -63,8 +63,8 @@ func (f *caseState) recordEvents(ctx workflow.Context) {
 	}
 }
 
-// nextBatch returns the pending events to write next. It skips those that replies have carried to their senders, unless missing says
-// that the recorder lacks them. reserve reports that events were skipped, and so can still be sent.
+// nextBatch returns up to batchSize pending events to write next. Unless missing says that the store lacks earlier events, it may
+// skip those that replies have handed to their senders; reserve is true if it did.
 func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
 	batch = f.pending[:min(len(f.pending), batchSize)]
 	carried := f.safe - f.recorded
@@ -74,7 +74,7 @@ func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bo
 	return batch, false
 }
 
-// writeBatch runs the activity Record, and reports whether earlier events are missing.
+// writeBatch stores a batch and marks it as recorded, unless the store reports earlier events as missing. reserve is from nextBatch.
 func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, reserve bool) (missing bool, err error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this

@@ -35,8 +35,8 @@ func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
 	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.runningConsequences == 0
 }
 
-// ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
-// may arrive while it records: their events are recorded too, since the new run numbers on from there.
+// ContinueAsNew records all events and continues the case in a new run, which resumes at the given period of execution with the
+// resumable rounds still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
 func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
 	idle := func() bool {
 		return c.handlersFinished() && (c.isOver() || !slices.ContainsFunc(resumable, (*resumableRound).isBetweenRounds))
@@ -90,6 +90,7 @@ func (f *caseState) saveCommon() procedure.Resume {
 	return r
 }
 
+// recentReceipts returns the receipts of the last maxRememberedCommands commands, by command id.
 func (f *caseState) recentReceipts() map[string]procedure.Receipt {
 	out := map[string]procedure.Receipt{}
 	for _, id := range f.sent[max(0, len(f.sent)-maxRememberedCommands):] {

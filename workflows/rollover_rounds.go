@@ -32,7 +32,7 @@ func (r *resumableRound) isBetweenRounds() bool {
 	return !r.done && (r.round == nil || r.round.isSettled())
 }
 
-// savedRound is a round in procedure.Resume. It must have no precondition. The format is part of histories and of the store.
+// savedRound is the serialised form of a round, whose precondition cannot be saved. Histories and the store contain this format.
 type savedRound struct {
 	Unit      string                      `json:"unit,omitempty"` // of a resumableRound
 	UnitName  string                      `json:"unit_name,omitempty"`
@@ -50,6 +50,7 @@ type savedRound struct {
 	Facts     json.RawMessage             `json:"facts,omitempty"`
 }
 
+// savedTask is the serialised form of a task; the fields of task explain those of the same name.
 type savedTask struct {
 	ID       string               `json:"id"`
 	Seat     procedure.Holder     `json:"seat"`
@@ -77,6 +78,7 @@ type savedTask struct {
 	Joins    string               `json:"joins,omitempty"`
 }
 
+// savedClock is the serialised form of a clock; the fields of clock explain those of the same name.
 type savedClock struct {
 	Name     string                      `json:"name"`
 	Title    string                      `json:"title"`
@@ -122,7 +124,7 @@ func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
 	return json.Marshal(saved)
 }
 
-// save returns a round without its clock.
+// save returns the round and its tasks in their serialisable form, without its clock.
 func (r *round) save() savedRound {
 	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
 		Waiting: r.waiting, Failed: r.failed, Set: r.set, Facts: r.facts}
@@ -176,6 +178,7 @@ func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
 	return rounds
 }
 
+// restoreRound rebuilds a saved round, and registers its tasks and clock with the case. It emits no event.
 func (c Case) restoreRound(s savedRound) *round {
 	stage, _ := c.def.Stage(s.Stage)
 	r := &round{stage: stage, n: s.N, step: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,

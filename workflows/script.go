@@ -58,6 +58,7 @@ type Move struct {
 // Encode compresses a script, so that a case with thousands of commands fits into one payload.
 func (s Script) Encode() ([]byte, error) { return compress(s) }
 
+// compress returns value as gzipped JSON.
 func compress(value any) ([]byte, error) {
 	var out bytes.Buffer
 	w := gzip.NewWriter(&out)
@@ -65,6 +66,7 @@ func compress(value any) ([]byte, error) {
 	return out.Bytes(), err
 }
 
+// decompress decodes gzipped JSON into the value that into points to.
 func decompress(encoded []byte, into any) error {
 	r, err := gzip.NewReader(bytes.NewReader(encoded))
 	if err != nil {
@@ -73,8 +75,8 @@ func decompress(encoded []byte, into any) error {
 	return json.NewDecoder(r).Decode(into)
 }
 
-// Recovered returns the workflow of a case that is rebuilt from its record or has continued as new. It plays a script up to the last recorded
-// event, head, and then runs as the workflow that find returns for its filing.
+// Recovered returns the workflow of a case that is rebuilt or has continued as new. Its arguments are the filing, the number of the
+// last recorded event and an encoded Script. It replays the script on the workflow that find returns, which then goes on live.
 func Recovered(find func(procedure.Filing) Func) func(workflow.Context, procedure.Filing, int64, []byte) (procedure.Outcome, error) {
 	return func(ctx workflow.Context, filing procedure.Filing, head int64, encoded []byte) (procedure.Outcome, error) {
 		var script Script

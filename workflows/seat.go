@@ -33,7 +33,7 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 }
 
 // openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is
-// kept gets none. Without any holder it opens a vacant task, so that the stage is never skipped.
+// kept gets none. Without any holder, or with too few for a quorum, it opens a vacant task, so that the stage is never skipped.
 func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
 	for _, s := range assignmentsOf(p) {
 		kept := findKeptAnswer(a.keptAnswers, s.Holder)
@@ -92,7 +92,7 @@ func (t *task) isForMissingPost() bool {
 	return t.holder.IsMissing() && (t.isLive() || t.cause == procedure.DropSeated)
 }
 
-// newAssignments returns those of places that the round has neither a task nor a queued turn for.
+// newAssignments returns the assignments in places whose holder has neither a task nor a queued turn in the round.
 func (r *round) newAssignments(places []assignment) []assignment {
 	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
 		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.IsSame(s.Holder) }) ||

@@ -15,6 +15,7 @@ type inbox struct {
 	player  *player
 }
 
+// openInbox returns the receiver of the signals with this name, which come from Temporal or, in a played case, from its moves.
 func openInbox(ctx workflow.Context, name string) *inbox {
 	return &inbox{name, workflow.GetSignalChannel(ctx, name), playerOf(ctx)}
 }

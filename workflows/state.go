@@ -30,7 +30,7 @@ type caseState struct {
 	amended int64
 
 	player    *player           // nil in a run that an earlier release began, unless it was rebuilt, and in a forecast
-	continued *procedure.Filing // with which the case goes on in a new run; nil until then
+	continued *procedure.Filing // the filing of the next run, once the case continues as new
 
 	clock        procedure.Clock         // the demo's time mapping; the identity in production
 	jumps        int                     // how often the mapping changed: waits compare it
@@ -89,11 +89,12 @@ type caseState struct {
 
 // Facts are what every procedure must tell the shared workflow code about its case.
 type Facts struct {
-	Title       string   // of the case
+	Title       string   // the case's title
 	Communities []string // unit codes concerned
 	Urgent      bool     // the superior of a late task is told at once
 }
 
+// now returns the case time, which is virtual in a demo. While a move is being applied, it is that move's time.
 func (f *caseState) now(ctx workflow.Context) time.Time {
 	if f.player.isApplyingMove() {
 		return f.player.blocked.Now
@@ -104,7 +105,7 @@ func (f *caseState) now(ctx workflow.Context) time.Time {
 // isOver reports whether the case has an outcome or an error.
 func (f *caseState) isOver() bool { return f.err != nil || f.outcome != nil }
 
-// emit appends an event to the pending ones and gives it its sequence number. It is durable only after flush.
+// emit adds an event, durable only after flush, and returns its sequence number. After continue-as-new it drops the event.
 func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
 	if f.continued != nil { // the lanes that end here go on in the new run
 		return f.seq

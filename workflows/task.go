@@ -102,6 +102,7 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 	r.tasks = append(r.tasks, t)
 }
 
+// postIfNotHolder returns the post that the task belongs to if another holder has the task now, and otherwise nil.
 func (t *task) postIfNotHolder() *procedure.Holder {
 	if t.post == t.holder {
 		return nil
@@ -173,6 +174,7 @@ func (t *task) vetoes() bool {
 	return known
 }
 
+// hasPendingSignerAfter reports whether a signer who was added after t (后加签) has yet to answer.
 func (r *round) hasPendingSignerAfter(t *task) bool {
 	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedAfter && o.isLive() })
 }

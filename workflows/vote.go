@@ -33,7 +33,7 @@ func (c Case) awaitDisplay(k *clock, changed func() bool) {
 
 func never() bool { return false }
 
-// lastDay returns the last day of a span that begins today, as a notice states it.
+// lastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title labels the activity.
 func (c Case) lastDay(title string, span procedure.Span) string {
 	if c.isOver() {
 		return ""
@@ -112,7 +112,7 @@ func (c Case) startVotingClock(v voteOptions) (*clock, time.Time) {
 	return k, c.now(c.ctx)
 }
 
-// extendVote extends a vote by the days that its notice names, counted from its last day, and returns the new end.
+// extendVote extends a vote that ends at closes by v.extension days, redates its clock k, posts a notice and returns the new end.
 func (c Case) extendVote(k *clock, closes time.Time, v voteOptions) time.Time {
 	redated := c.usesNewPath("extension-on-its-clock")
 	d := c.deadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})

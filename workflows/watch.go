@@ -36,7 +36,7 @@ func (c Case) Watch(k *clock, late func(Case)) {
 	})
 }
 
-// Lapse starts a clock and returns at once. The case ends as lapsed after span, unless the returned function is called first.
+// Lapse starts a clock and returns at once. After span the case ends as lapsed with the text result, unless lift is called first.
 func (c Case) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) (lift func()) {
 	k := c.Start(title, title, span, basis)
 	c.Watch(k, func(Case) {

@@ -28,6 +28,7 @@ var titles = []struct{ name, title string }{
 	{Detector, "检测失败"}, {Workers, "办理程序停止"},
 }
 
+// appliesToOneCase reports whether the named fault affects a single case, and so needs a case number.
 func appliesToOneCase(name string) bool { return name != Detector && name != Workers }
 
 // Plant controls the engine and the workers of a demonstration.
@@ -102,6 +103,7 @@ func (f *Faults) set(x server.Fault, on bool) {
 	}
 }
 
+// isInjected reports whether a fault is injected for the case with that number; "" stands for a fault that belongs to no case.
 func (f *Faults) isInjected(fault, number string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()

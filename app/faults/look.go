@@ -36,8 +36,8 @@ func (b failingDetector) Detect(ctx context.Context, now time.Time) ([]ops.Findi
 	return b.Detector.Detect(ctx, now)
 }
 
-// Displays wraps d so that the detector of 法定时限 sees a case's notices as shorter than they are; a correct procedure publishes none
-// that is too short. The event log does not change. Only notices that are already published are affected, so republishing repairs it.
+// Displays wraps d so that, under the fault Notice, the detector of 法定时限 sees a case's notices end missingNoticeDays early. The
+// event log does not change. Only notices that are already published are affected, so republishing repairs the fault.
 func (f *Faults) Displays(d ops.Displays) ops.Displays { return displays{d, f} }
 
 type displays struct {
@@ -85,7 +85,7 @@ func (f *Faults) shouldLookShort(all []ops.Shown, n ops.Shown) bool {
 	return f.short[n.ID]
 }
 
-// Senders wraps the SMS sender in all, so that messages about a case fail permanently, like those to a number that does not exist.
+// Senders replaces the SMS sender in all with one that permanently fails messages about cases with the fault Delivery.
 func (f *Faults) Senders(all map[notify.Channel]notify.Sender) {
 	if s := all[notify.SMS]; s != nil {
 		all[notify.SMS] = refusingSender{s, f}

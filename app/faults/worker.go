@@ -33,7 +33,7 @@ type failingActivity struct {
 
 var errDisk = errors.New("演示故障：记录写不进去")
 
-// ExecuteActivity fails the activities of a case with the fault Record. Local activities only read, and their failure would not be seen.
+// ExecuteActivity runs the activity, or fails it if its case has the fault Record. Local activities, which only read, always run.
 func (a *failingActivity) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	info := activity.GetInfo(ctx)
 	if !info.IsLocalActivity && a.faults.isInjected(Record, caseOf(info.WorkflowExecution.ID)) {
@@ -54,7 +54,7 @@ type panickingWorkflow struct {
 	faults *Faults
 }
 
-// HandleSignal panics on a jump of the clock while the case has the fault Code. The history gets only the signal and the failed task.
+// HandleSignal passes a signal on, but panics on the signal of a clock jump while the case has the fault Code.
 func (w *panickingWorkflow) HandleSignal(ctx workflow.Context, in *interceptor.HandleSignalInput) error {
 	if in.SignalName == procedure.ClockSignal && w.faults.isInjected(Code, caseOf(workflow.GetInfo(ctx).WorkflowExecution.ID)) {
 		panic("演示故障：程序在这一步出错")

@@ -56,6 +56,7 @@ func main() {
 	program.Main(root)
 }
 
+// codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI, without a sign-in.
 func codecCommand(cfg config.Config) *cobra.Command {
 	var listen string
 	c := &cobra.Command{Use: "codec", Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员", Args: cobra.NoArgs,

@@ -23,7 +23,7 @@ func main() {
 	program.Main(root)
 }
 
-// takeOver routes all work to the workers of this program version.
+// takeOver runs the command take-over: it has the engine route all work to the workers with this program's version and settings.
 func takeOver(c *cobra.Command, _ []string) error {
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {

@@ -42,7 +42,7 @@ func restoreCommand() *cobra.Command {
 	return c
 }
 
-// loadBackupFolder returns a data folder with the settings that a backup or a restore needs.
+// loadBackupFolder returns a backup.Folder for the path data, with the settings from the environment. It does not read the folder.
 func loadBackupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {

@@ -37,7 +37,7 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 	}, err
 }
 
-// checkEngineFile refuses a folder whose engine's file is damaged, and says how to go on. It reads the whole file.
+// checkEngineFile reads the engine's whole file in dir, and returns an error with advice only if that file is empty or damaged.
 func checkEngineFile(ctx context.Context, dir string) error {
 	file := filepath.Join(dir, "temporal.db")
 	err := backupfile.CheckFileIntact(ctx, file)

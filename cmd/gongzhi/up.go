@@ -143,7 +143,8 @@ func (u *up) validateFlags(c *cobra.Command) error {
 	return errors.Join(errs...)
 }
 
-// prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New.
+// prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New. With --demo
+// it also calls prepareDemo.
 func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
 	dir, err := filepath.Abs(u.data)
 	if err != nil {
@@ -176,7 +177,7 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 	return cfg, parts, err
 }
 
-// announce prints the program's address and first steps. It writes once, so that a reader of the address has the rest too.
+// announce prints the program's address and any demo or training hints in a single write, so that a script reads them together.
 func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.Duration) {
 	out := &strings.Builder{}
 	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)

@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// parseStart reads --now: a moment, or a day, which begins at 9:00.
+// parseStart parses the flag --now: an RFC 3339 time, or a date, which means 9:00 on that day.
 func parseStart(text string) (time.Time, error) {
 	if day, err := calendar.ParseDate(text); err == nil {
 		return day.Start().Add(9 * time.Hour), nil
@@ -25,8 +25,8 @@ func parseStart(text string) (time.Time, error) {
 	return time.Parse(time.RFC3339, text)
 }
 
-// prepareDemo claims the database for the demonstration or for training, and returns the settings of that use. A folder keeps the use of
-// its first start, whatever the flags say later.
+// prepareDemo marks the database as a demonstration or, with --empty, a training district, sets u.use and u.playing, and returns the
+// settings of that use. A folder keeps the use of its first start, whatever the flags say later.
 func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, err error) {
 	at, err := parseStart(u.now)
 	if err != nil {
@@ -84,7 +84,7 @@ func (u *up) printDemoAccounts(out io.Writer) {
 	}
 }
 
-// announceTraining says what a training district is, and how to set up one that is still empty.
+// announceTraining prints a training district's notice and current time and, if it has no units yet, the commands that set it up.
 func (u *up) announceTraining(ctx context.Context, out io.Writer, s *stores.Store) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
 	if now, err := app.CaseTime(ctx, s); err == nil {

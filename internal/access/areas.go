@@ -55,8 +55,7 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	return nil
 }
 
-// GovernedUnit returns a unit in the area of the session's administrator, and unit.not_found for any other. It
-// bypasses the cache: another server or a command may have just created the unit.
+// GovernedUnit returns a unit in the session's area, or unit.not_found. It bypasses the cache, since the unit may be brand new.
 func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Unit, error) {
 	u, err := dir.Reader.Unit(ctx, code)
 	if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused {

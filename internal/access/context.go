@@ -16,15 +16,13 @@ func NewContext(ctx context.Context, who *Principal) context.Context {
 	return context.WithValue(ctx, principalKey{}, who)
 }
 
-// From returns the context's principal, or nil. The server's guard sets it on every route that is
-// not public.
+// From returns the context's principal, or nil. The server's guard sets it on every route that is not public.
 func From(ctx context.Context) *Principal {
 	who, _ := ctx.Value(principalKey{}).(*Principal)
 	return who
 }
 
-// AuditActor returns the audit log's description of a caller: the network address, the time and, unless who is nil, the user and
-// post.
+// AuditActor describes a caller for the audit log: the network address, the time and, unless who is nil, the user and post.
 func (dir *Directory) AuditActor(address string, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: address, At: dir.Clock.Now()}
 	if who != nil {

@@ -14,8 +14,8 @@ import (
 // record.Control) that gave that person access. The chain is empty for the account's holder.
 type Controllers map[string][]record.Control
 
-// ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
-// account. area is where the act counts: the first officers of an area are trusted only there.
+// ControllersOf returns the holder of act's account and everybody who could use it at that time, through creating or resetting it
+// or another account (see record.Control). It ignores the controls for which IsTrusted is true in area.
 func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
 	controls, err := dir.Reader.Controls(ctx, act.User)
 	if err != nil {
@@ -50,7 +50,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	return found
 }
 
-// IsTrusted reports whether a control is ignored in an area, because its account belongs to one of the area's first officers.
+// IsTrusted reports whether two-person checks in area ignore c, because the account is of a first administrator, operator or auditor.
 func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }
@@ -65,7 +65,7 @@ func (a Controllers) SharedWith(b Controllers) (through []record.Control, one bo
 	return DistinctControls(through), one
 }
 
-// DistinctControls sorts controls by time and drops repetitions.
+// DistinctControls sorts controls by time, in place, and returns them without duplicates.
 func DistinctControls(controls []record.Control) []record.Control {
 	slices.SortFunc(controls, func(a, b record.Control) int {
 		return cmp.Or(a.At.Compare(b.At), strings.Compare(a.User+" "+a.ID, b.User+" "+b.ID))

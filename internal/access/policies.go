@@ -5,8 +5,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Admit returns an error unless the route's policy allows the principal. who is
-// nil without a session.
+// Admit returns an error unless the route's policy allows the principal. who is nil without a session.
 func Admit(p policy.Policy, who *Principal) error {
 	if p.Who == policy.Public {
 		return nil

@@ -138,7 +138,7 @@ func (dir *Directory) findPostsSeeingCase(ctx context.Context, posts []assignmen
 	return seeing, kase, nil
 }
 
-// privilegeRank orders roles by how much they may do in other people's cases.
+// privilegeRank ranks a role's rights in other people's cases: 2 for DistrictRoles, 0 for a community's roles, 1 for the others.
 func privilegeRank(r procedure.Role) int {
 	switch {
 	case slices.Contains(DistrictRoles, r):

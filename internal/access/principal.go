@@ -10,7 +10,7 @@ import (
 // Principal is the caller of a request: a user with all posts and delegations.
 type Principal struct {
 	User        record.User
-	Fingerprint string        // of the password hash: see Fingerprint
+	Fingerprint string        // the digest of the password hash: see Fingerprint
 	Posts       []record.Post // in force today
 	Active      record.Post   // the post in which the request acts: the session's, unless the route needs another
 	Represents  []Delegated
@@ -24,7 +24,7 @@ type Principal struct {
 	TokenHolders []Account
 	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
-	issuer string       // of a service account's token; empty if the issuer is its responsible person
+	issuer string       // the login of who issued a service account's token; empty for its responsible person
 	usable []assignment // see Usable
 	kase   record.Case  // the case to which ForCase has narrowed the usable posts
 	units  record.Tree

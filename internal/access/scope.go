@@ -84,8 +84,7 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	return x
 }
 
-// exclusionsOf returns which complaints are hidden from the user in one post. A community sees a complaint about itself once the
-// complaint is assigned to it.
+// exclusionsOf picks from x the complaints that are hidden from the user in one post. A community's post sees those assigned to it.
 func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
 	switch {
 	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):
@@ -96,7 +95,7 @@ func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Excl
 	return x.amongSeveral
 }
 
-// addGrants adds grants to a scope, each to the one with the same limits if there is one.
+// addGrants adds grants to s in place and returns it. It merges grants that have the same procedure kinds and exclusions.
 func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	for _, g := range grants {
 		i := slices.IndexFunc(s, g.SameLimits)
@@ -111,7 +110,7 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	return s
 }
 
-// WidenGrant returns g extended by what a post may read: its tasks and the cases of its subtree.
+// WidenGrant returns g plus a post's tasks and, unless its role reads only its own cases, its subtree (for DistrictRoles, the district).
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if post.Role.ReadsOwnCasesOnly() {

@@ -65,7 +65,7 @@ func admitService(p policy.Policy, a record.ServiceAccount) error {
 	return MissingScope(a, p.Scopes...)
 }
 
-// MissingScope returns the refusal for an account that has none of the scopes.
+// MissingScope builds the refusal that says a service account needs one of the scopes. It does not check the account's scopes.
 func MissingScope(a record.ServiceAccount, scopes ...string) *procedure.Error {
 	titles := make([]string, len(scopes))
 	for i, scope := range scopes {

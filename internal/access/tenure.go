@@ -21,13 +21,13 @@ type Tenure struct {
 	today    string
 }
 
-// TenureOf returns the tenure of an account.
+// TenureOf returns the current and past posts of an account.
 func (dir *Directory) TenureOf(ctx context.Context, a Account) (Tenure, error) {
 	units, err := dir.Units(ctx)
 	return Tenure{current: a.Posts, allPosts: a.User.Posts, units: units, today: dir.Clock.Today()}, err
 }
 
-// Tenure returns the tenure of the principal. A service account and a resident hold their active post only.
+// Tenure returns the principal's current and past posts. A service account and a resident hold their active post only.
 func (p *Principal) Tenure() Tenure {
 	t := Tenure{current: p.Posts, allPosts: p.User.Posts, units: p.units, today: p.today}
 	if len(t.current) == 0 {
@@ -64,7 +64,7 @@ func (t Tenure) KeptAllPostsSince(unit string, since time.Time) bool {
 	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
 
-// servesUnit reports whether a post is in a unit, or in the one into which that was merged.
+// servesUnit reports whether a post is in the given unit, or in the unit into which the given one was merged.
 func servesUnit(post record.Post, unit string, units record.Tree) bool {
 	return post.Unit == unit || post.Unit == units.Successor(unit)
 }

@@ -37,9 +37,8 @@ func (s Step) refuses(shared []record.Control) bool {
 	return s.Strictness == RefuseAlways || s.Strictness == RefuseResets && record.AnyReset(shared)
 }
 
-// RequireTwoPeople refuses the session's user as the second person of a step if somebody controls both that account and that of an
-// earlier act, and asks the officers to verify the accounts. The step passes with a mark if its strictness allows that, or if the three
-// officers have not been appointed, because then nobody could verify. It writes, and must not be called inside a transaction.
+// RequireTwoPeople calls CheckStep, which may refuse a step because one person controls the session's account and that of an earlier
+// act, and then MarkStep. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
 	shared, err := dir.CheckStep(ctx, step, earlier...)
 	if err != nil {
@@ -48,9 +47,9 @@ func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier .
 	return dir.MarkStep(ctx, step, shared)
 }
 
-// CheckStep checks that the session's user and the users of the earlier acts are different people. If it refuses the step, it
-// also asks the officers to verify the accounts. Otherwise it returns the controls that the accounts share, if any; pass them to
-// MarkStep once the step is done.
+// CheckStep refuses a step, and asks the officers to verify the accounts, if one person controls the session's account and that of an
+// earlier act. If step.Strictness allows that, or DutiesSeparated is false so that nobody could verify, it returns the shared controls
+// instead: pass them to MarkStep once the step is done. It skips acts of the session's own account; the caller must refuse those.
 func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
 	if len(earlier) == 0 {
 		return nil, nil
@@ -88,8 +87,8 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
-// MarkStep writes to the audit log that a step passed although one person controlled both accounts, and adds a mark to the case.
-// Newly created accounts are marked only with RefuseAlways. It does nothing if shared is empty.
+// MarkStep records in the audit log and on the case that a step passed although one person controlled both accounts. Control through
+// creating an account is recorded on the case only with RefuseAlways. It does nothing if shared is empty.
 func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.Control) error {
 	if len(shared) == 0 {
 		return nil
@@ -115,9 +114,8 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	return dir.Controls.MarkControls(ctx, step.Case, marks)
 }
 
-// WithTwoPeople runs the write of a two-person step whose first person only the store knows: see record.CheckSecond. The write is
-// rolled back, the pair is checked, and the write runs again, so that a concurrent first entry is checked too. The step is marked
-// only if the write succeeds.
+// WithTwoPeople runs write as the second half of a two-person step. Whenever write fails with a record.UncheckedError, which names
+// the first person, it calls CheckStep for that person and runs write again. It calls MarkStep only if write succeeds.
 func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
 	var checked []record.Act
 	var shared []record.Control

@@ -34,7 +34,7 @@ type CaseDetail struct {
 	}
 }
 
-// OpenTask finds the open task of a stage that lies with a post. An empty unit or role matches any.
+// OpenTask returns the first open task of a stage whose holder has the given unit and role. An empty unit or role matches any.
 func (d CaseDetail) OpenTask(stage, unit string, role procedure.Role) (record.Task, bool) {
 	for _, t := range d.Tasks {
 		held := (unit == "" || t.Holder.Unit == unit) && (role == "" || t.Holder.Role == role)
@@ -45,7 +45,7 @@ func (d CaseDetail) OpenTask(stage, unit string, role procedure.Role) (record.Ta
 	return record.Task{}, false
 }
 
-// Case reads the page of a case.
+// Case fetches a case with its tasks, copies, deadlines and waits.
 func (c *Client) Case(ctx context.Context, number string) (CaseDetail, error) {
 	var d CaseDetail
 	err := c.Get(ctx, "/cases/"+url.PathEscape(number), &d)
@@ -82,7 +82,7 @@ func (c *Client) ActOnCase(ctx context.Context, number string, action map[string
 	return err
 }
 
-// runCommand posts a command. If the response is 202, it polls until the command is done or refused.
+// runCommand posts a command and, if it is pending, polls until it is done or refused. It returns the first response unchanged.
 func (c *Client) runCommand(ctx context.Context, path string, body any) (Result, error) {
 	var r Result
 	if err := c.Post(ctx, path, body, &r); err != nil {

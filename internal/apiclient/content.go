@@ -21,7 +21,7 @@ type File struct {
 	Content     []byte
 }
 
-// Form encodes the form of a page.
+// Form encodes values as a URL-encoded request body, as a browser submits an HTML form.
 func Form(values url.Values) Content {
 	return Content{Type: "application/x-www-form-urlencoded", Data: []byte(values.Encode())}
 }

@@ -32,12 +32,12 @@ type FieldError struct {
 // Error implements error.
 func (p *Problem) Error() string { return fmt.Sprintf("%d %s：%s", p.Status, p.Code, p.Detail) }
 
-// HasCode reports whether the problem, or the error of one of its fields, has a code.
+// HasCode reports whether the problem, or the error of one of its fields, has the given code.
 func (p Problem) HasCode(code string) bool {
 	return p.Code == code || slices.ContainsFunc(p.Errors, func(e FieldError) bool { return e.Code == code })
 }
 
-// IsRefusal reports whether err is a *Problem that has a code.
+// IsRefusal reports whether err is a *Problem with the given code, on itself or on one of its fields.
 func IsRefusal(err error, code string) bool {
 	p, ok := errors.AsType[*Problem](err)
 	return ok && p.HasCode(code)

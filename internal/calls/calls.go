@@ -97,12 +97,12 @@ func messageID(call procedure.SystemCall, caseUID string) string {
 	return fmt.Sprintf("%s_%x", call.ID(), digest[:6])
 }
 
-// Try sends a test message, which has no case, also to a disabled connection.
+// Try sends a test message with the id test_<id> to the external system of connection k, even if k is disabled.
 func (c *Caller) Try(ctx context.Context, k record.Connection, id string) error {
 	return c.post(ctx, k, "test_"+id, "connection.test", Data{Connection: k.Name})
 }
 
-// loadFields reads the fields that a call lists, and no others.
+// loadFields reads from the case's form the fields that a call lists, each with its stored value and its display text.
 func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]Field, error) {
 	raw, err := c.reader.CaseForm(ctx, call.Case)
 	if err != nil {

@@ -31,7 +31,7 @@ type Prepared struct {
 	action  Action
 	Command procedure.Command
 	Input   input
-	// Place identifies where the case stands: see Loaded.openTasksKey.
+	// Place holds the ids of the open tasks, and so changes when the case moves on: see Loaded.openTasksKey.
 	Place     string
 	twoPerson twoPersonStep
 }
@@ -318,8 +318,8 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 	return nil
 }
 
-// noticeToRepublish returns the notice with the given id and the days of its new display. If the action republishes nothing, it
-// returns nil and refuses both parameters.
+// noticeToRepublish returns the notice with the given id, and days unchanged. It refuses a notice without a display period. For an
+// action that republishes nothing it returns nil, or a refusal if id or days is set.
 func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
@@ -406,7 +406,7 @@ func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) err
 	return nil
 }
 
-// validateInput refuses an action without the opinion or the file that it needs, and files that may not be used here.
+// validateInput refuses an action without its required opinion or file, and files that are unusable or belong to another case.
 func (s *Service) validateInput(ctx context.Context, o Action, w input, number string) error {
 	var missing []procedure.FieldError
 	if o.Needs.Opinion && strings.TrimSpace(w.Opinion) == "" {

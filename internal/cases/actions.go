@@ -46,8 +46,7 @@ func actionViews(actions []Action) []ActionView {
 	return out
 }
 
-// allActions returns the actions of the case's page: those of each open task, those on the user's past answers, then
-// those of the case.
+// allActions returns the actions on each open task, then those still allowed on the user's past answers, then those on the case.
 func (m Loaded) allActions() []Action {
 	m = m.withSnapshot()
 	var actions []Action
@@ -122,8 +121,7 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 	})
 }
 
-// answerAction returns the action that gives one answer to a task, with its required input, and refused if it is forbidden or
-// blocked.
+// answerAction returns the action that gives one answer to a task. The action is marked as refused if it is forbidden or blocked.
 func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
 	stage, _ := m.proc.Stage(t.Stage)
@@ -213,7 +211,7 @@ func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	return seat.Role
 }
 
-// describePeriod returns the clause «，5 个工作日内», or "" if the period is unknown.
+// describePeriod formats a span as a clause such as «，5 个工作日内», or returns "" if the procedure has no period for it.
 func (m Loaded) describePeriod(span procedure.Span) string {
 	period, known := m.proc.Period(span)
 	if !known {
@@ -236,7 +234,7 @@ func (m Loaded) returnTargets(t record.Task) []StageRef {
 	return refs
 }
 
-// FindAction returns the action that a request names, or answer.unknown.
+// FindAction returns the entry of actions with the given action and, for ActAnswer, the given answer, or the refusal answer.unknown.
 func FindAction(actions []Action, action procedure.Action, answer procedure.Answer) (Action, error) {
 	i := slices.IndexFunc(actions, func(o Action) bool {
 		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)

@@ -17,8 +17,7 @@ func (m Loaded) CaseActions() []Action {
 	return slices.Concat(actions, m.amendmentActions(), m.separateActions())
 }
 
-// caseAction returns an action on the whole case, refused unless the user may perform it. next is the hint at what happens
-// afterwards.
+// caseAction returns an action on the whole case, marked as refused unless the user may perform it. next says what follows it.
 func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
 	posts := m.proc.Posts(action)

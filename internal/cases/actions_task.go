@@ -9,8 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// operatorAction returns an operator's action on a task, which requires an opinion as its reason. next is the hint at what
-// happens afterwards.
+// operatorAction returns an operator's action on a task, which requires an opinion as its reason. next says what follows it.
 func (m Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
 	return m.authorize(o, m.actorForTask(t))
@@ -57,7 +56,7 @@ var reassignHints = map[procedure.Action]string{
 	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
 }
 
-// reassignAction returns an action that passes a task to another holder: 转办, 委派, 前加签, 后加签.
+// reassignAction returns the action that transfers or delegates a task or adds a signer. note is appended to its next-step hint.
 func (m Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// loadAmendmentState adds the open waits, the figures and the units of the case to m, if the case can be amended.
+// loadAmendmentState returns m with amendState loaded (waits, rule pack figures, units), or unchanged if the case cannot be amended.
 func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, error) {
 	amendments := m.proc.Amendments()
 	if len(amendments) == 0 || !m.Case.State.Open() {
@@ -51,7 +51,7 @@ type amendmentState struct {
 	street record.Unit
 }
 
-// decidingUnits returns the units whose post may decide an amendment. A community that was moved takes its case to its new street.
+// decidingUnits returns the units in which seat may decide an amendment: the community's current street for AtStreets, else w.units.
 func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}
@@ -102,7 +102,7 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 	return m.who.Actor()
 }
 
-// findOpenTask returns the id of the open task of a stage, or "" if there is none.
+// findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have added to the stage.
 func (s *Service) findOpenTask(ctx context.Context, scope record.Scope, number, stage string) (string, error) {
 	desk, err := s.Reader.CaseDesk(ctx, scope, number)
 	if i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() }); i >= 0 {

@@ -12,9 +12,8 @@ import (
 
 // This file serves the routes of residents who are applicants.
 
-// CorrectAsResident validates a resident's corrected application, and stores nothing. It returns a command with the form, its
-// facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the
-// task.
+// PrepareResidentCorrection validates a resident's corrected form and returns an unstored command with the form, its facts and its
+// identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
 func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {

@@ -21,8 +21,8 @@ func (s *Service) Procedure(kind procedure.Kind) (procedure.Procedure, bool) {
 	return all[i], true
 }
 
-// ProcedureOf returns the procedure of a case; for one defined as data, the version with which the case began. A case
-// stays readable after its procedure has left the catalogue.
+// ProcedureOf returns the built-in procedure of a kind, or the given version of a district's definition, even one that has left the
+// catalogue. It returns the zero Procedure and no error if there is none.
 func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
 	p, ok := s.Procedure(kind)
 	if ok && (p.Definition == "" || p.Version == version) {
@@ -110,8 +110,8 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns the intake of a procedure, and the user as filer in the first post whose role passes may. It refuses a user
-// who may not start the procedure.
+// IntakeFor returns a procedure's intake with the common rules added, and the user as filer in the first post whose role passes may.
+// It refuses a user who may not start the procedure.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }

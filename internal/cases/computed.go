@@ -19,7 +19,8 @@ func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Comma
 	})
 }
 
-// computeAndStore stores an application. For a procedure defined as data it first repeats the check, which yields the computed fields.
+// computeAndStore stores an application. For a procedure defined as data it ignores check, checks the form again and adds the computed
+// fields to it; if there are such fields, it refuses a form with a blocking finding.
 func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
 		return s.storeStartCommand(ctx, a, check)
@@ -43,8 +44,8 @@ func countsCases(p procedure.Procedure) bool {
 	return p.Definition != "" && json.Unmarshal(p.UI, &ui) == nil && ui.Counts
 }
 
-// SamePersonCases returns the other cases of the same person that a case's computed fields count, as far as the session may open
-// them.
+// SamePersonCases returns the same person's other cases that kase's computed fields count and that the session may open. It returns
+// none if all staff fields are hidden from the session.
 func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]procedure.AlikeCase, error) {
 	found := []procedure.AlikeCase{}
 	published, err := s.Definitions.Published(ctx, kase.Kind, kase.Version)

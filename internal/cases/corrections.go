@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// CheckCorrection validates an application while its applicant corrects it (补正). It never writes.
+// CheckCorrection validates the form being entered for a task: a correction (补正), or a child case's form. It never writes.
 func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage) (*procedure.Check, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -212,7 +212,7 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 	return opened
 }
 
-// checkAnswerForm validates the form that comes with an answer, and returns the resulting correction. Without a form nothing changes.
+// checkAnswerForm validates an answer's form and returns the correction. A missing form is refused if required, else see checkStoredForm.
 func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
@@ -231,8 +231,8 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	return c, err
 }
 
-// unresolvedRefusal returns the refusal of one of the task's other actions, if the check blocks with the same code, and else nil.
-// The form has then not removed the cause, so both answers get the same response. It applies only to stages that decide.
+// unresolvedRefusal returns the refusal of an action on t that has the code of a blocking finding in check, so that one cause always
+// gets the same message. It returns nil if there is none, or if the stage's Decides is false.
 func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
 		return nil
@@ -246,8 +246,8 @@ func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	return nil
 }
 
-// checkStoredForm validates the stored form when an answer brings none at a stage that writes some fields, so that omitting the form does
-// not bypass the check. It returns the doubts about that form.
+// checkStoredForm validates the stored form for an answer without one, so that omitting the form does not bypass the check, and returns
+// the warnings to store. It checks only stages of built-in procedures that write some fields but not the whole application.
 func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {

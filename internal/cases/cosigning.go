@@ -19,7 +19,7 @@ func CosigningRound(t record.Task) string {
 	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)
 }
 
-// ErrSecondSeat returns the error for giving a holder a second seat in one 会签.
+// ErrSecondSeat returns the refusal to give a holder a second task in one co-signing round (会签). stage is the stage's title.
 func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 	return procedure.Invalidf("target.cosigner",
 		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())

@@ -12,8 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// clearProvisional returns the task without its provisional (暂定) mark if the holidays of its deadline's year have been loaded
-// since.
+// clearProvisional returns the task without its provisional (暂定) mark if cal has the holidays of its deadline's year.
 func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	if d, err := calendar.ParseDate(t.Day); err == nil && cal.Loaded(d.Year) {
 		t.Provisional = false
@@ -38,8 +37,7 @@ func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadl
 	return d, err
 }
 
-// Deadlines returns the deadlines of a case for display. A paused one is recomputed with its pause, because the stored day is
-// that from before the pause and readers want the time remaining.
+// Deadlines returns a case's deadlines for display. It recomputes provisional ones, and paused ones, whose stored day omits the pause.
 func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.CaseDeadlines(ctx, number)
 	if err != nil {
@@ -142,7 +140,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 	return views
 }
 
-// timeLeft returns the time remaining until due, or until the end of day if due is nil. It returns nil if neither is set.
+// timeLeft returns the time remaining, counted in unit, until due or else the end of the date day. It returns nil if neither is set.
 func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
 	last, err := calendar.ParseDate(day)
 	switch {
@@ -167,7 +165,7 @@ func timeLeftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) cale
 	return l
 }
 
-// FormatTimeLeft formats a remaining time for display. It returns nil for nil.
+// FormatTimeLeft formats a remaining time for display, or returns nil for nil. card is the yellow or red card that applies, or "".
 func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	if l == nil {
 		return nil
@@ -175,7 +173,7 @@ func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	return new(procedure.FormatTimeLeft(*l, card))
 }
 
-// TaskLeft returns the time remaining to a task's deadline.
+// TaskLeft returns the time remaining to a task's deadline, or nil if it has none.
 func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
 	stage, _ := s.ProcedureOfTask(t).Stage(t.Stage)
 	return s.timeLeft(stage.UnitUntil(t.Due), t.Day, t.Due, clearProvisional(cal, t).Provisional, cal)
@@ -190,8 +188,7 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 	return &procedure.Delay{By: t.Overdue.By, Left: s.TaskLeft(t, cal)}
 }
 
-// CaseLeft returns the time remaining to a case's nearest deadline. It finds the stage by the title in the case's
-// row.
+// CaseLeft returns the time remaining to a case's nearest deadline, in the unit of the stage titled c.NextTitle, or nil without one.
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {

@@ -133,8 +133,8 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	return &out, nil
 }
 
-// Send delivers a command to the engine. For a finished command it returns the stored receipt, and for a refused one
-// the refusal that its sender got.
+// Send delivers a pending command to the engine and waits up to SendBudget; after that it returns an error and waits on in the
+// background. For a finished command it returns the stored receipt or refusal.
 func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	switch c.State {
 	case record.CommandDone:
@@ -171,7 +171,7 @@ func (s *Service) SendAndSettle(ctx context.Context, c record.Command) error {
 	return err
 }
 
-// sendAndSettle is SendAndSettle with a function that completes a new refusal before it is stored.
+// sendAndSettle is SendAndSettle that also returns the receipt. complete may change a new refusal before it is stored.
 func (s *Service) sendAndSettle(ctx context.Context, c record.Command, complete func(*procedure.Error) *procedure.Error,
 ) (procedure.Receipt, error) {
 	receipt, err := s.Send(ctx, c)

@@ -140,7 +140,7 @@ func (s *Service) loadHead(ctx context.Context, kase record.Case) (Head, error) 
 	return Head{Seq: events[0].Seq, Hash: events[0].Hash}, nil
 }
 
-// Events returns a page of a case's event log with a sentence for each event, without what the session may not read.
+// Events returns up to limit events of a case after afterSeq, each with its sentence and without what the user may not read.
 func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

@@ -129,8 +129,8 @@ type DocumentChoice struct {
 	Filter map[string]string
 }
 
-// FillDocuments renders the chosen documents of the kind key into one file. It skips documents that do not exist yet, and refuses
-// if none is left. Unless ids are given, used documents are included only if all are used.
+// FillDocuments renders the chosen documents of one kind (key) into one file. It skips those that do not exist yet, and refuses if
+// none is left. Without choice.IDs it also skips documents that have served their purpose (Used), unless all have.
 func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
 	k, err := s.DocumentKind(key)
 	if err != nil {
@@ -198,7 +198,7 @@ func (s *Service) listDocuments(ctx context.Context, m Loaded, k document.Kind, 
 	return k.List(m.scopedContext(ctx), c)
 }
 
-// archiveDocuments adds the documents to the archive. They are Word files, which a redacted export leaves out like attachments.
+// archiveDocuments adds a case's existing, readable documents to list as Word attachments, except kinds marked NoArchive.
 func (s *Service) archiveDocuments(ctx context.Context, m Loaded, list *Archive) error {
 	return s.visitReadableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
 		if k.NoArchive || !d.Exists() {

@@ -25,6 +25,7 @@ type printer struct {
 	opened    map[document.TemplateVersion]*document.Template
 }
 
+// newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at each document's date.
 func (s *Service) newPrinter(k document.Kind, current bool) *printer {
 	return &printer{templates: s.Templates, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }

@@ -22,8 +22,8 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// waiveOpinionForDoubt changes a so that an answer is accepted without an opinion, if the task asks for one only because of a
-// doubt, and adds a doubt that says so. The stage itself requires no opinion, so only the console insists on one.
+// waiveOpinionForDoubt lets the answer a pass without an opinion if only a doubt (see filterDoubts), not the stage, requires one.
+// It clears that requirement in a, and adds the doubt opinion.missing to a's warnings. Only the console insists on the opinion.
 func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)

@@ -41,8 +41,8 @@ func (w input) draftCommand() record.Command {
 	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
 }
 
-// saveDraftOnRefusal stores the user's opinion and form as a draft when the action conflicts or its form is invalid. It returns the
-// error to show, which says what was saved.
+// saveDraftOnRefusal saves the input w as a draft if err, the action's error, is a conflict or rejects a submitted form. It then
+// returns err with a note on what was saved; any other err is returned unchanged.
 func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w input, err error) error {
 	refusal := procedure.AsError(err)
 	if refusal == nil {

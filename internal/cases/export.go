@@ -22,8 +22,8 @@ type Export struct {
 	hidesSupplier bool
 }
 
-// Exportable returns what the user may export of a case. It refuses unless the user may read every private field that was entered;
-// unreadable computed fields are omitted. It also refuses after erasure, because the hashes of earlier releases can confirm a guess.
+// Exportable returns a case with the list of what its export must omit: computed fields and suppliers hidden from the user. It
+// refuses if an entered field is hidden from the user, even once erased, because the hashes of earlier releases can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

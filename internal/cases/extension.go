@@ -37,7 +37,7 @@ type Blocker struct {
 	Why *procedure.Error
 	// First is nil where nothing can be done, or where another answer of the task does it.
 	First *FirstStep
-	// Says is recorded with the answer in place of a typed opinion. With it, Why is nil.
+	// Says is a default opinion, recorded if the user types none. If it is set, Why is nil and the answer is not blocked.
 	Says string
 }
 
@@ -55,8 +55,8 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 	return Extension{}
 }
 
-// loadBlockers returns the blocked answers of open tasks, by task id: those of the procedure's extension, and those that its
-// Intake.RefusedAnswers refuses. Buttons and actions both read the result.
+// loadBlockers returns, by task id, the answers of open tasks that cannot be given now. The causes are a missing phone number,
+// unanswered objections, a disabled connection, the procedure's extension and Intake.RefusedAnswers. Advisory tasks have none.
 func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
 	ofModule := s.extension(p).Blockers
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers

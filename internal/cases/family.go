@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// OpenCase files and starts a child case. It is idempotent: the key comes from the parent, and no request can use it.
-// A refusal that the user would get is returned in Child.Refused; err is an internal error.
+// OpenCase files and starts a child case, at most once for each parent and o.Key. If the filing is refused, the reason is
+// returned in Child.Refused; err is an internal error.
 func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
@@ -77,8 +77,8 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	return s.fileApplication(ctx, a)
 }
 
-// currentPrincipal returns the principal of an actor's user in the actor's post, and refuses if the user does not hold it today. A deputy is
-// refused too. The post of a merged unit has passed to its successor.
+// currentPrincipal returns the principal of by's user, limited to by's post (after a merger, that post in the successor unit).
+// It refuses if the user does not hold the post today, or only deputises for its holder.
 func (s *Service) currentPrincipal(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -133,7 +133,7 @@ func (s *Service) prefilledFields(ctx context.Context, parent string, o procedur
 	return form, nil
 }
 
-// announceEndingChildren adds to the hints of withdraw and terminate which running children would end with the case.
+// announceEndingChildren appends to the hints (Next) of withdraw and terminate, in place, the children that would end with the case.
 func (s *Service) announceEndingChildren(actions []ActionView, children []record.Case, events []procedure.Event) {
 	var titles []string
 	sealable := ""
@@ -229,7 +229,7 @@ func childNumber(e procedure.Event) string {
 	return child.Case
 }
 
-// splitRefusal returns the full message of a refusal, with every error of a form, and any other error unchanged.
+// splitRefusal returns a refusal's message (or its field errors, if it has any) as refused, and any other error as fault.
 func splitRefusal(err error) (refused string, fault error) {
 	refusal, ok := errors.AsType[*procedure.Error](err)
 	if !ok {

@@ -17,6 +17,7 @@ func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (ref
 	return splitRefusal(s.submitRepeatedAnswer(ctx, r))
 }
 
+// submitRepeatedAnswer does the work of RepeatAnswer, and returns a refusal as an error.
 func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetition) error {
 	old, err := s.Reader.Command(ctx, r.ID)
 	if err == nil {

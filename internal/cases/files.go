@@ -20,7 +20,7 @@ func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.A
 	return s.Reader.Attachments(ctx, ids)
 }
 
-// SaveUpload stores an attachment uploaded by the session's user.
+// SaveUpload stores content as an attachment of the user that belongs to no case yet. name is its file name, kind its media type.
 func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
 	sum := sha256.Sum256(content)
 	who := access.From(ctx)
@@ -59,7 +59,8 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// CheckFileAccess returns an error unless the user may read an attachment of a case. The uploader may, until losing a post.
+// CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and of hidden
+// fields are restricted, but not for their uploader, unless that user has lost a post since.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// WithCommonRules returns an intake whose Check also applies the rules that all procedures have for a filing. units are all units by
-// code; nil if the form names none.
+// WithCommonRules returns intake with a Check that also applies of.CheckFiledForm and the rules about reorganised units. units
+// holds all units by code, and may be nil if the form names none.
 func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[string]record.Unit) procedure.Intake {
 	own := intake.Check
 	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -25,8 +25,8 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	return intake
 }
 
-// mergeFindings adds the findings of the common rules (refused) to an intake's check. If there are any, they replace the intake's error,
-// which a value out of bounds may have caused.
+// mergeFindings puts the common rules' findings (refused) before those of the intake's result (check, err). It drops their limit
+// and choice findings if the intake has refused too, and its range findings on the same fields. Any left replace a failed result.
 func mergeFindings(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
 	if err != nil || slices.ContainsFunc(check.Findings, IsBlocking) {
@@ -67,7 +67,7 @@ func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput
 	return s.StartStored(ctx, *stored, in.Draft)
 }
 
-// fileOnce files the session's application, unless the call has stored it already.
+// fileOnce validates and stores the user's application, and returns its unsent start command, or the one already stored for call.
 func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
 	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
@@ -85,8 +85,7 @@ func (s *Service) fileApplication(ctx context.Context, a Application) (*record.C
 	})
 }
 
-// checkAndStore validates an application and its attachments, adds the computed fields and stores it. It is one attempt of
-// fileApplication.
+// checkAndStore validates an application and its attachments, adds the computed fields, and stores and returns its start command.
 func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Command, error) {
 	if _, err := s.UsableFiles(ctx, a.Files); err != nil {
 		return nil, err

@@ -39,7 +39,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	return stored, err
 }
 
-// findClaimant returns the last command stored under a claim, or nil if there is none or the engine refused it.
+// findClaimant returns the last command that claimed subject (procedure.DeclareClaim), or nil if none did or it was refused.
 func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Command, error) {
 	claim, err := s.Reader.Claim(ctx, subject)
 	if err != nil || claim.Command == "" {

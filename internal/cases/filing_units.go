@@ -11,10 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// withUnitFindings returns found with the findings about reorganised units that a form names. Where the intake has refused a
-// field with a merged unit, the finding names the unit's successor. A new filing is also refused if it is about a merged
-// community, or if a department's post in a street that has joined its district names another street's community; a running case
-// is not.
+// withUnitFindings returns found, with each refusal of a field that names a merged unit replaced by one that names its successor.
+// For a new filing (isNew) it also refuses a merged community, and another street's community if by is a department clerk in a
+// street that has joined its district.
 func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool) procedure.Findings {
 	var fields map[string]any
 	if json.Unmarshal(form, &fields) != nil {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// describeHalt returns the banner of an open case that a technical failure has stopped, or the zero value. It replaces the usual one, which
-// would name the holders of the open tasks as the cause.
+// describeHalt returns the status sentence of an open case that a technical failure has stopped, and otherwise the zero value.
+// Pages show it in place of the usual sentence, which would blame the holders of the open tasks.
 func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Sentence, error) {
 	if !c.State.Open() {
 		return procedure.Sentence{}, nil
@@ -24,7 +24,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	return procedure.Sentence{Text: what + rest, Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}}, Tone: procedure.ToneRed}, nil
 }
 
-// stuckTitles returns why a case is stuck: the causes of its incidents, and the vacancy or suspension that no sweep has seen yet.
+// stuckTitles returns the titles of the causes that block an open case: its incidents, and its own vacancy or suspension.
 func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
 	for _, cause := range record.StuckCauses() {
 		own := cause == record.FocusUnmanned && c.Unmanned || cause == record.FocusSuspended && c.Suspended != nil

@@ -27,7 +27,8 @@ const (
 	minLikelySimilarity = 50
 )
 
-// Duplicates lists the cases to which the holder of a task can join its case, the most similar first.
+// Duplicates lists up to maxDuplicates earlier cases to which a task's case can be joined (并案), the most similar title first.
+// It returns nil unless the user holds the task, and the task is open and has an answer that joins.
 func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil || !t.Unfinished() || !m.holdsTask(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
@@ -110,8 +111,7 @@ func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, 
 	return d.Classify(form), err
 }
 
-// checkJoin validates the number of the case to which an answer joins m's case (并案). It refuses a number if the answer joins
-// nothing.
+// checkJoin refuses the answer o unless it names a valid lead case exactly if it joins (并案). lead is that case's number, or "".
 func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":

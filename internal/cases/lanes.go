@@ -29,8 +29,8 @@ func (s *Service) loadSetValues(ctx context.Context, m Loaded, t record.Task) (m
 	return values, err
 }
 
-// restoreTypedForm undoes what the server did to the form of a refused answer in a lane: it removes the hidden fields that were added, and
-// copies the fields of the task's set back out of their table row.
+// restoreTypedForm returns a draft's form (kept) as the user typed it: it removes hidden fields, and copies the values of t's unit
+// or period from their table row to the top level. The form is unchanged unless the stage's lane has own values or there are tables.
 func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Lane.Own && len(m.proc.Tables) == 0 || json.Unmarshal(kept, &form) != nil || form == nil {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// dropRepeatedLimits removes the findings about limits of the schema where the intake has refused the same field, or the whole form
-// (err). The intake's code, on which programs rely, then stands alone.
+// dropRepeatedLimits returns refused without the schema's limit findings on fields that the intake's findings (own) block, or
+// without all limit findings if the intake's err is a refusal. Programs rely on the intake's codes.
 func dropRepeatedLimits(refused, own []procedure.Finding, err error) []procedure.Finding {
 	topField := func(f procedure.Finding) string {
 		name, _, _ := strings.Cut(f.Field, ".")

@@ -70,7 +70,8 @@ func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedur
 	return form, check, err
 }
 
-// mergeGivenFields puts the given fields into a typed form. It returns a finding for each that was typed differently.
+// mergeGivenFields lays typed over the parent's prefill, then restores the fields that the parent fixes (given). It returns the
+// form, and a blocking finding for each fixed field that the user changed.
 func mergeGivenFields(typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField) (json.RawMessage, procedure.Findings, error) {
 	var own map[string]json.RawMessage
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
@@ -106,6 +107,7 @@ func (s *Service) encodeChildForm(ctx context.Context, t record.Task, by procedu
 	return json.Marshal(linkedAnswer{form})
 }
 
+// loadChildForm returns the child case's form that is stored in the answer with the given command id.
 func (s *Service) loadChildForm(ctx context.Context, command string) (json.RawMessage, error) {
 	stored, err := s.Reader.Command(ctx, command)
 	if err != nil {
@@ -116,7 +118,7 @@ func (s *Service) loadChildForm(ctx context.Context, command string) (json.RawMe
 	return a.Linked, err
 }
 
-// Winners returns those whom a case has elected, as a text; empty if its procedure elects nobody.
+// Winners returns a text that names the people elected in a child case, or "" if its procedure elects nobody.
 func (s *Service) Winners(ctx context.Context, child procedure.Child) (string, error) {
 	if winners := s.Intakes[child.Kind].Winners; winners != nil {
 		return winners(ctx, child.Case)

@@ -28,7 +28,7 @@ func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 	return m, err
 }
 
-// loadForReading loads what decides which parts of a case the session may read. It is not enough to list actions.
+// loadForReading loads a case that the user sees, with enough data to decide what the user may read, but not to list actions.
 func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, error) {
 	return s.loadDesk(ctx, number, s.Reader.CaseDesk)
 }
@@ -119,7 +119,7 @@ func (m Loaded) withSnapshot() Loaded {
 	return m
 }
 
-// loadFrom builds a Loaded from a desk, with its procedure and parties but without a principal.
+// loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules and parties. It sets no principal.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
 	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
 	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
@@ -141,7 +141,7 @@ func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawM
 	return sync.OnceValues(func() (json.RawMessage, error) { return s.Reader.CaseForm(ctx, number) })
 }
 
-// loadedFromTask returns a Loaded built from one task alone. Its case counts as open while the task is.
+// loadedFromTask returns a Loaded with only the task t, without reading its case. The case's state is always Running.
 func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
 	kind := s.ProcedureOfTask(t)
 	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
@@ -163,8 +163,8 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 	return Loaded{}, record.Task{}, procedure.NoTask()
 }
 
-// FindProcedure returns the procedure of a case or of a task that the session sees, or else that of a kind in its district. It is empty
-// if there is none.
+// FindProcedure returns the procedure of the case that caseOrTask (a case number or task id) names. If that case cannot be loaded,
+// it returns the procedure of kind, or the zero value if kind is unknown or belongs to another district.
 func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOrTask string) procedure.Procedure {
 	number, _, _ := strings.Cut(caseOrTask, ".")
 	if m, err := s.loadForReading(ctx, number); err == nil {

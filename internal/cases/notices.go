@@ -76,7 +76,7 @@ func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Not
 	return one[0], err
 }
 
-// displayedNotice returns a notice as it is shown and printed.
+// displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and its body laid out.
 func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
 	if complete := s.extension(p).NoticeText; complete != nil {
 		n.Text, n.Body = complete(n.Text), n.Body.Map(complete)
@@ -85,8 +85,8 @@ func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record
 	return n
 }
 
-// opinionToRecord returns the opinion that an answer leaves in the event log: the default one if the user wrote none, and both for an answer
-// that publishes a notice.
+// opinionToRecord returns the opinion to log for the answer a: the typed one or, if that is blank, a's default opinion. For a
+// Publish answer the default opinion is put before the typed one.
 func (a Action) opinionToRecord(opinion string) string {
 	switch {
 	case strings.TrimSpace(opinion) == "":

@@ -30,8 +30,8 @@ type NoticePreview struct {
 	HTML   string      `json:"html" doc:"the page as it would be printed, without its QR code"`
 }
 
-// PreviewNotices returns the notices that an answer would publish, with the workflow's text and the names that the
-// recorder will add.
+// PreviewNotices renders the notices that the answer in would publish, and stores nothing. It refuses unless the user holds the
+// task, and returns an empty list if the form is not complete enough yet.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -128,8 +128,8 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	return previews, nil
 }
 
-// simulateEvents returns the events that the log would hold when an answer's notices are written: the earlier events, the answer with its
-// opinion, and the last count with its names. It also returns that count.
+// simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It removes all
+// BallotCounted events and appends one for the extension's latest vote count, which it also returns (nil if there is none).
 func (s *Service) simulateEvents(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
 	answered.Note = strings.TrimSpace(in.Opinion)

@@ -61,7 +61,7 @@ func ObjectionPage(p procedure.Procedure, n record.Notice) string {
 	return "/bs?notice=" + n.ID
 }
 
-// TakesObjections reports whether a notice of a defined procedure takes objections today.
+// TakesObjections reports whether residents can object today to notice n of case k, which must be open and follow a definition.
 func (s *Service) TakesObjections(k record.Case, n record.Notice) bool {
 	p, _ := s.Procedure(k.Kind)
 	return ObjectionPage(p, n) != "" && k.State.Open() && n.MayObject(s.Clock.Today())
@@ -96,8 +96,9 @@ func (m Loaded) hasOwnInterest() bool {
 	return m.isPartyToCase() || filed && !m.proc.Public
 }
 
-// CaseObjections returns the objections of a case. Investigators, examiners and the clerk who entered an objection read its text. The
-// objector's identity is also hidden from helpers, and from investigators and examiners with an interest in the case.
+// CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get its text
+// and the objector's identity. An interest in the case hides the identity from an investigator, and both from an auditor or
+// supervisor. Helpers and added signers of an investigation get only the text.
 func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
 	out := CaseObjections{Items: []CaseObjection{}}
 	m, err := s.loadForReading(ctx, number)
@@ -134,8 +135,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	return out, nil
 }
 
-// objectionView returns an objection for display. texts includes its text and the reply; names also includes the objector's name
-// and phone.
+// objectionView returns o for display. It includes the text and reply only if texts is set, and the objector only if names is too.
 func (s *Service) objectionView(ctx context.Context, o Objection, texts, names bool) (CaseObjection, error) {
 	v := CaseObjection{No: o.No, At: o.Raised.At, Upheld: o.Reply.Upheld}
 	if o.Raised.Actor.Role != procedure.Resident {
@@ -187,7 +187,8 @@ func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Cas
 	return m.Case, m.who.Actor(), nil
 }
 
-// ReplyToObjections records one reply to some objections, in the task that investigates them.
+// ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an empty text,
+// and a user who holds no open task that investigates them.
 func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string) error {
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		m, err := s.loadForReading(ctx, number)
@@ -214,7 +215,7 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 	return s.SendObjection(ctx, *stored)
 }
 
-// StoreObjection stores an objection or a reply under the call's key.
+// StoreObjection stores c, the command of an objection or a reply, with its text w under the call's key. It does not send c.
 func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords) (*record.Command, error) {
 	w = ObjectionWords{strings.TrimSpace(w.Text), strings.TrimSpace(w.Who), strings.TrimSpace(w.Phone)}
 	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})
@@ -224,8 +225,8 @@ func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c p
 	return s.Store(ctx, call, record.Command{Command: c, Fields: fields})
 }
 
-// SendObjection delivers an objection or a reply. If the engine does not respond, the command stays stored and the relay delivers it.
-// A refused one leaves no draft, which would hold its words outside the case.
+// SendObjection sends the stored command of an objection or reply to the workflow. It returns nil if the engine does not respond,
+// because the relay will resend it. A refusal saves no draft, which would keep the text outside the case.
 func (s *Service) SendObjection(ctx context.Context, c record.Command) error {
 	if err := s.SendAndSettle(ctx, c); !errors.Is(err, ErrUnconfirmed) {
 		return err

@@ -13,8 +13,8 @@ import (
 // A procedure.Paper is an attachment listed in a field of the form. It joins the case with the command that brings the form, and stays with
 // that field for good, so the field decides who may open it and when it is erased.
 
-// NewFormAttachments returns the attachments in a form's fields that the stored form lacks. Each must be usable by the user and unused, or
-// have been in the same field of this case before. number is empty for a filing.
+// NewFormAttachments returns the attachments in form that the stored form of case number lacks (all, if number is ""). It refuses
+// a file that occurs twice, is not the user's or is used elsewhere; one that was in the same field of this case before is accepted.
 func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
 	papers := p.Attachments(form)
 	if len(papers) == 0 {
@@ -99,7 +99,7 @@ func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events [
 	return files, err
 }
 
-// pickAttachments selects attachments in the order of their ids.
+// pickAttachments returns the files that have the given ids, in the order of ids. It skips unknown ids.
 func pickAttachments(files []record.Attachment, ids ...string) (found []record.Attachment) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == id }); i >= 0 {

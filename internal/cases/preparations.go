@@ -42,7 +42,7 @@ var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_fou
 
 var errPreparationChanged = procedure.Conflictf("preparation.stale", "这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
 
-// unitPreparations returns the preparations of the units in which the session can act.
+// unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those submitted over 7 days ago.
 func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
 	who := access.From(ctx)
 	posts := slices.Clone(who.Posts)
@@ -101,6 +101,7 @@ func (s *Service) isObsolete(ctx context.Context, p record.Preparation) (bool, e
 	return !t.Unfinished() || !t.Holder.IsSame(procedure.Holder{Unit: p.Unit, Role: p.Role}), err
 }
 
+// preparationView returns p for display, with its attachments and the names of its procedure and role.
 func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	kind, _ := s.Procedure(p.Kind)
 	files, err := s.loadAttachments(ctx, p.Content.Files)
@@ -149,7 +150,7 @@ func (s *Service) IsPreparationFile(ctx context.Context, id string) (bool, error
 	}), err
 }
 
-// WithdrawPreparation deletes a preparation that the session has written.
+// WithdrawPreparation deletes a preparation. It refuses unless the user wrote it and it has not been submitted.
 func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
 	p, err := s.readablePreparation(ctx, id)
 	switch {
@@ -163,6 +164,7 @@ func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
 	return s.Drafts.DeletePreparation(ctx, id)
 }
 
+// errSubmitted returns the conflict which says that p has already been submitted, by whom and as which case.
 func errSubmitted(p record.Preparation) error {
 	return procedure.Conflictf("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
 }
@@ -209,7 +211,7 @@ func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*Pre
 	return s.preparationView(ctx, p)
 }
 
-// setPreparer names the author of a preparation in the actor, unless both are the same user.
+// setPreparer records p's author as a.Preparer, unless the author is a's own user.
 func setPreparer(a *procedure.Actor, p record.Preparation) {
 	if p.By != a.User {
 		a.Preparer, a.PreparerName = p.By, p.ByName

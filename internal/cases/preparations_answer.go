@@ -16,8 +16,8 @@ var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_ass
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
-// signerForTask returns the user, an assistant, as a principal in the role of the task's holder, or nil if the user may not
-// prepare the task. Tasks assigned to a person by name, and tasks that ask for a private field, cannot be prepared.
+// signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would give it.
+// It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and asks no private field.
 func (m Loaded) signerForTask(t record.Task) *access.Principal {
 	if !t.Unfinished() || t.Holder.User != "" || m.holdsTask(t) || m.asksPrivateField(t) {
 		return nil
@@ -39,7 +39,7 @@ func (m Loaded) asksPrivateField(t record.Task) bool {
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
-// preparableTasks returns the open tasks that the session may prepare and for which no preparation waits.
+// preparableTasks returns up to 200 open tasks that the user may prepare, except those whose preparation waits or was returned to them.
 func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	who := access.From(ctx)
 	var signers record.Grant
@@ -196,7 +196,8 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Tas
 	return s.preparationView(ctx, p)
 }
 
-// creditPreparer names the author of a preparation in the command that submits it, and returns the preparation.
+// creditPreparer records the author of the preparation ref in c's actor, and returns the preparation. It refuses if c does not
+// answer the preparation's task, or if the preparation has changed since ref.Version.
 func (s *Service) creditPreparer(ctx context.Context, c *procedure.Command, ref PreparationRef) (record.Preparation, error) {
 	p, err := s.readablePreparation(ctx, ref.ID)
 	switch {

@@ -22,8 +22,8 @@ type PreparedFiling struct {
 	Replaces *PreparationRef `json:"replaces,omitempty" doc:"the session's earlier version of it"`
 }
 
-// Signers returns the user, an assistant, as a principal in each post for which the user may prepare and that is held today: see
-// access.Principal.AsSigners.
+// Signers returns one principal for each post for which the user prepares filings and answers as an assistant (代拟). Each is the
+// user acting in that post. Vacant posts are left out.
 func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	signers := access.From(ctx).AsSigners()
 	if len(signers) == 0 {
@@ -61,7 +61,7 @@ func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (proc
 	return s.signerIntake(ctx, kind)
 }
 
-// signerIntake returns the intake of a procedure, and as its filer the post for which the session prepares it.
+// signerIntake returns a procedure's intake, and a filer in the post that the user assists. It refuses if no such post may file it.
 func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	if !ok {

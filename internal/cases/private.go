@@ -118,7 +118,7 @@ func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
-// copyFields returns sent with the stored values of the given fields.
+// copyFields returns the form sent with the given fields as they are in the form stored; one that stored lacks is removed.
 func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage, error) {
 	var was, form map[string]json.RawMessage
 	if len(fields) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
@@ -173,6 +173,7 @@ func versionsWithout(versions []record.FormVersion, fields []string) (_ []record
 	return versions, nil
 }
 
+// schemaWithout returns a JSON Schema without the given fields in its properties and its required list.
 func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, error) {
 	return editMembers(schema, func(name string, v json.RawMessage) (json.RawMessage, error) {
 		var required []string
@@ -279,7 +280,7 @@ func editMembers(object json.RawMessage, change func(name string, v json.RawMess
 	return append(out, '}'), nil
 }
 
-// HiddenFields returns a case with the fields of its form that the session may not read.
+// HiddenFields returns a case that the user sees, and the names of the form fields that the user may not read.
 func (s *Service) HiddenFields(ctx context.Context, number string) (record.Case, []string, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

@@ -26,7 +26,8 @@ type HandedTask struct {
 // This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
 // seating.go reassigns the tasks.
 
-// loadParties returns the parties that a case's form names. It reads nothing unless a stage of the procedure excludes parties.
+// loadParties returns the parties that a case's form names, and their units' staff since the filing. read returns the form.
+// The result is nil if no stage of the procedure excludes parties.
 func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
@@ -106,6 +107,7 @@ func assignedPost(tasks []record.Task, t record.Task) procedure.Holder {
 	return t.Post()
 }
 
+// newPerson returns a user as recusal checks see them: id, name and the units of their posts.
 func newPerson(user, name string, posts []record.Post) procedure.Person {
 	p := procedure.Person{User: user, Name: name}
 	for _, post := range posts {
@@ -114,8 +116,8 @@ func newPerson(user, name string, posts []record.Post) procedure.Person {
 	return p
 }
 
-// checkStageRecusal returns a refusal if the user, a holder of its token or the represented user is excluded from a stage. All their posts
-// count, not only the active one.
+// checkStageRecusal refuses if the user, a person who holds the session's API token, or the user whom by represents is recused
+// from a stage. All their posts count, not only the active one. postUnit is the unit of the post to which the stage is assigned.
 func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
 	r := m.stageRecusal(stage)
 	s, _ := m.proc.Stage(stage)
@@ -192,7 +194,8 @@ func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing)
 		Sign: stage.Sign, Above: stage.EscalateTo}
 }
 
-// checkTargetLevel refuses to give a task to a post in a kind of unit that has no such post, where the answer itself names no levels.
+// checkTargetLevel refuses c's target if units of its level have no post to.Role. It accepts a named person, and any target if
+// to is nil or lists its own levels.
 func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
 		return nil
@@ -205,8 +208,8 @@ func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
 }
 
-// checkTarget refuses to give a task to a party to the case, or to a post that only parties hold. For an answer that names a target, it
-// checks the stages that the target would hold.
+// checkTarget refuses c if its target is recused from t's stage or, for an answer, from a stage that the target would hold. It also
+// refuses a transfer to a holder who has another task of the same co-signing.
 func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
 	if c.Target == nil {
 		return nil

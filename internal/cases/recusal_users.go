@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// RecusedUsers returns, by task id, who must stay out of the open tasks of some cases: people in a task's post, and the applicant, who
-// might get it as a deputy.
+// RecusedUsers returns, by task id, the ids of the users recused from the open tasks of the given cases. It considers each post's
+// holders and the applicant, who might deputise. A case whose procedure or parties cannot be loaded is logged and skipped.
 func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[string][]string, error) {
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	recused := map[string][]string{}

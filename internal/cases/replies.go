@@ -13,8 +13,8 @@ import (
 // maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
 const maxLeads = 20
 
-// Leads returns the case to which k is joined (并案), the case to which that one is joined, and so on, each without the tasks that
-// ended before k was joined. The user may not see them, so the caller must show nothing about their residents.
+// Leads returns the chain of cases to which k is joined (并案), without the tasks that ended before k was joined; nil if k ended
+// other than by completion. It checks no permission, so the caller must show nothing about their residents.
 func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
 	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
 		return nil, nil
@@ -39,7 +39,7 @@ type Reply struct {
 	Text  string    `json:"text"`
 }
 
-// loadReplies returns the answers that the resident reads, also those given in the lead cases, oldest first.
+// loadReplies returns the answers meant for the resident (答复), oldest first, from m's case and the cases to which it is joined.
 func (s *Service) loadReplies(ctx context.Context, m Loaded) (all []Reply, err error) {
 	leads, err := s.Leads(ctx, m.Case)
 	tasks := slices.Clip(m.Tasks)

@@ -39,7 +39,7 @@ func (s *Service) Objections(ctx context.Context, number string) (all []Objectio
 	return all, err
 }
 
-// blockUnanswered blocks all answers of a task while objections await their reply.
+// blockUnanswered adds all of t's answers to blockers if t investigates objections and some of them have no reply yet.
 func (s *Service) blockUnanswered(ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker) error {
 	if !slices.Contains(p.Investigations, t.Stage) {
 		return nil

@@ -29,7 +29,7 @@ type pinnedKey struct {
 	filed  int64
 }
 
-// get returns a filing with only its pack, figures and sources. read is called unless they are cached.
+// get returns the rules that kase was filed with, as a Filing with only Pack, Figures and Sources. A cache miss calls read.
 func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error)) (procedure.Filing, error) {
 	key := pinnedKey{kase.Number, kase.StartedAt.UnixMicro()}
 	c.mu.Lock()

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// stageEndDays returns the day on which each stage ended, and the day of filing under "". The last round decides whether a stage is done;
-// see also Procedure.DoneNeedsAnswer.
+// stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is open again
+// is left out. With kind.DoneNeedsAnswer, a round that ended without an answer does not count.
 func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
@@ -42,8 +42,8 @@ type Schedule struct {
 	Form  []byte
 }
 
-// Schedule computes all dates of a case from the key date in its form or, unless it is zero, from other. It stores nothing. The
-// case's intake must have PlanDays, and the caller must have checked that the session sees the case.
+// Schedule computes all dates of a case from the key date in its form, such as election day; a non-zero other replaces that date.
+// It stores nothing. The case's intake must have PlanDays, and the caller must have checked that the user sees the case.
 func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date) (out Schedule, err error) {
 	if out.Desk, err = s.Reader.CaseDesk(ctx, access.Everything, c.Number); err != nil {
 		return out, err
@@ -74,8 +74,8 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 	return filed, current, err
 }
 
-// markDays returns the steps of a plan by day, each with its state and risk. A step without a stage is done once its day has passed or a
-// later stage has finished.
+// markDays returns a plan's steps sorted by day, each with its state and risk. done is the result of stageEndDays. A step without
+// a stage is done once its day has passed or a later stage has finished.
 func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1

@@ -79,7 +79,7 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 	return s.Store.SaveSetting(ctx, name, due.First.String())
 }
 
-// scheduledSince returns the day since which every version of a definition has had a schedule of this cycle.
+// scheduledSince returns the day since which all versions of a definition have had the cycle every; 9999-01-01 if the latest has not.
 func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, every flow.Cycle) (since calendar.Date, err error) {
 	versions, err := s.Store.DefinitionVersions(ctx, kind)
 	for _, v := range slices.Backward(versions) {
@@ -92,8 +92,8 @@ func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, ever
 	return since, err
 }
 
-// scheduledUnits returns the units in use for which a schedule files, whether or not the post is held there: a vacancy then shows as an
-// incident of the case.
+// scheduledUnits returns the sorted codes of the enabled, unmerged units for which schedule s files cases of p. It includes units
+// whose filing post is vacant: the vacancy then shows as an incident of the case.
 func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]record.Unit) (codes []string) {
 	for code, u := range units {
 		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return finalSuccessor(units, n.Code) == code })
@@ -113,7 +113,7 @@ func finalSuccessor(units map[string]record.Unit, code string) string {
 	return code
 }
 
-// fileForUnit stores and starts the case of one unit, unless that has been done.
+// fileForUnit files and starts a unit's scheduled case for the period due, unless a command with the id key is already stored.
 func (s Scheduler) fileForUnit(ctx context.Context, published *flow.Published, due flow.Occurrence, unit, key string) error {
 	p, by := published.Procedure, procedure.SystemSchedule
 	by.Unit, by.Role = unit, p.Initiator

@@ -22,7 +22,7 @@ func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string
 	return s.People.Incumbents(ctx, h, day)
 }
 
-// Parties returns the parties that a case's form names. The case need not have any event yet.
+// Parties returns the parties of a case as loadParties finds them. The case need not have any event yet.
 func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error) {
 	p, err := s.ProcedureOf(ctx, kind, version)
 	if err != nil {
@@ -120,8 +120,8 @@ func (s *Service) reseatCase(ctx context.Context, number string, staffing proced
 	return nil
 }
 
-// sendReseat stores and sends a reseat command. Its id is derived from its content, so it runs once even if several processes find it. A
-// refused one is tried again on the next day, or when the case has moved.
+// sendReseat stores and sends a reseat command, whose id is derived from its content so that it runs once across processes. A
+// refusal is stored, not returned; the command is tried again on the next day, or after the case's next event.
 func (s *Service) sendReseat(ctx context.Context, c procedure.Command) error {
 	seats, err := json.Marshal(c.Seats)
 	if err != nil {
@@ -193,7 +193,7 @@ func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool
 	return posts, open
 }
 
-// assignNewHolders returns assignments for the units or people that have gained the post of a stage which opened with too few holders.
+// assignNewHolders returns assignments for the holders of t's stage who have no task in its open round yet. It sends nothing.
 func (s *Service) assignNewHolders(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	seated, open := m.postsInRound(t)
@@ -214,7 +214,7 @@ func (s *Service) assignNewHolders(ctx context.Context, m Loaded, seating proced
 	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.IsSame) }), seated)
 }
 
-// hasOnlyNewHolders reports whether everybody in the post of an overdue task was appointed after its last day.
+// hasOnlyNewHolders reports whether t is a mandatory task that is overdue, and all its holders were appointed after its last day.
 func (m Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
 	if stage, _ := m.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil

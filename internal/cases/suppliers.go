@@ -9,6 +9,7 @@ func (m Loaded) hidesSupplier(e procedure.Event) bool {
 	return openedBySupplier(e) && !m.who.Has(examinerRoles...) && !m.who.Tenure().WorksIn(m.Case.Unit)
 }
 
+// openedBySupplier reports whether e records that a supplier opened a child case, such as an inquiry or a challenge.
 func openedBySupplier(e procedure.Event) bool {
 	return e.Type == procedure.ChildOpened && e.Actor.Role == procedure.Supplier
 }

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// blockDisconnected blocks the answers of a service account whose connection was disabled after its task opened.
+// blockDisconnected adds all of t's answers to blockers if a service account holds t and the stage's connection is disabled.
 func (s *Service) blockDisconnected(ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker) error {
 	stage, _ := p.Stage(t.Stage)
 	if stage.System == "" || t.Holder.Role != procedure.Service {

@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Tasks lists the session's tasks, each with its answers.
+// Tasks returns a page of the user's tasks that match f. Each open task lists its answers, except those that send the case back.
 func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[TaskRow], error) {
 	who := access.From(ctx)
 	page, err := s.Lists.Tasks(ctx, who.Scope, f)
@@ -87,6 +87,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	return &rows, nil
 }
 
+// taskView returns t for display: whether the user holds it and for whom, the time left, and the request that came with it.
 func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) TaskView {
 	t = clearProvisional(cal, t)
 	v := TaskView{Task: t}
@@ -213,7 +214,7 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 	}
 }
 
-// withSubject appends the name of the person that an open task is about to its subject, if the user holds the task.
+// withSubject appends to v.Subject the name of the person whom the task is about, if it is open and the user decides it.
 func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
 	nameSubject := s.Intakes[v.Kind].NameSubject
 	if nameSubject == nil || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {

@@ -17,7 +17,8 @@ import (
 var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, procedure.ActTransfer, procedure.ActDelegate,
 	procedure.ActAddBefore, procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActRead}
 
-// requirePost refuses a command whose actor no longer holds the post of the filer, of the agent or of the task's holder.
+// requirePost refuses c if the user no longer holds the post that it needs: the filer's to withdraw, the purchase agent's to amend,
+// or the holder's to act on a task. Residents, and operators who transfer a task, are exempt.
 func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
 		if _, filer := m.applicantActor(); !filer {
@@ -58,8 +59,8 @@ func (m Loaded) requireHolder(t record.Task) *procedure.Error {
 	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
 }
 
-// withFormerStaff returns the parties, and adds as parties the matching users who have worked in a party's unit since the case
-// was filed. They stay parties when they leave the unit, or when it is merged.
+// withFormerStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those of the
+// party's name, if it has one). They stay parties when they leave the unit, or when it is merged.
 func (s *Service) withFormerStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
 	all := slices.Clone(parties)
 	staff := map[string][]record.User{}

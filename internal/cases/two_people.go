@@ -22,7 +22,8 @@ type twoPersonStep struct {
 	earlier []record.Act
 }
 
-// twoPersonStepOf returns the acts that an answer confirms or countersigns, and how strictly the step is checked.
+// twoPersonStepOf returns the earlier acts that somebody other than c's author must have done (confirmed or co-signed answers, or
+// else the filing), and how strictly that is checked. There are none unless c is a deciding answer to t.
 func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
 	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
@@ -52,8 +53,8 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 	return p
 }
 
-// strictnessTowardsApplicant returns how strictly a stage's holder must be another person than the applicant. It is enforced only for a
-// witness of a vote. Elsewhere recusal guards against conflicts of interest, and the step is only marked.
+// strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control. Only a witness
+// of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the answer is only marked.
 func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
 	switch {
 	case stage.Seat.Role != procedure.Witness:
@@ -89,8 +90,8 @@ func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, er
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
-// admitsNewAccounts reports whether the two-person step with a title accepts newly created accounts, as a joint signing or an
-// approval does. A stored case may have marks of new accounts for such steps, which are not shown.
+// admitsNewAccounts reports whether a task with the given title may be answered from a newly created account that another
+// participant may control, as in a co-signing or an approval. accountNotes then hides the stored marks about such accounts.
 func (m Loaded) admitsNewAccounts(title string) bool {
 	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
 		return t.Title == title && m.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways

@@ -32,6 +32,7 @@ func allDisabled(users []record.User) bool {
 	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
 }
 
+// hasOnlyDisabledHolders reports whether t is flagged as unmanned and its post has holders today, all with disabled accounts.
 func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bool, error) {
 	if !t.Unmanned {
 		return false, nil
@@ -40,9 +41,9 @@ func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bo
 	return allDisabled(users), err
 }
 
-// specifyUnmannedCause rewords the text of a TaskUnmanned event, which records two possible causes, with the one that applied on that day.
-// The text stays if a holder of that day can act now, having perhaps been appointed or enabled since. It also stays in a closed case,
-// because merges and appointments go on changing the posts of past days.
+// specifyUnmannedCause returns text, the sentence of e, with a TaskUnmanned event's "vacant or disabled" narrowed to the cause on
+// that day. text is unchanged if a holder of that day can act now. It is also unchanged in a closed case, because merges and
+// appointments go on changing the posts of past days.
 func (s *Service) specifyUnmannedCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskUnmanned || !m.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {

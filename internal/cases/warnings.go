@@ -27,6 +27,7 @@ func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedu
 	return kept
 }
 
+// rewritesApplication reports whether an answer at the stage may rewrite the whole application form.
 func rewritesApplication(stage procedure.Stage) bool {
 	return slices.Contains(stage.Writes, procedure.Application)
 }
@@ -62,8 +63,8 @@ func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Finding
 	return recheck(ctx, t.Case, t.Stage)
 }
 
-// recheckApproval refuses an approval that a finding of recheck blocks. It is no blocker of the task, because lists of tasks would then
-// have to read the other cases for each row.
+// recheckApproval refuses an Agree answer if validating the application again yields a blocking finding. This is not done in
+// loadBlockers, because task lists would then have to read other cases for each row.
 func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedure.Command) error {
 	if c.Action != procedure.ActAnswer || c.Answer != procedure.Agree {
 		return nil

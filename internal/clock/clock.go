@@ -19,8 +19,8 @@ type Clock struct {
 	Wall func() time.Time
 }
 
-// Now returns the time of cases.
+// Now returns the current case time, which is virtual in a demo.
 func (c Clock) Now() time.Time { return c.Mapping().Case(c.Engine()) }
 
-// Today returns the civil day of cases, as 2026-09-28.
+// Today returns the current date in case time and China's time zone, as 2026-09-28.
 func (c Clock) Today() string { return calendar.DateOf(c.Now()).String() }

@@ -27,8 +27,8 @@ type player struct {
 	meanwhile func(to time.Time) error
 }
 
-// Admission plays the sample application from filing to exit and the counter-example that is refused. It returns an error for
-// every date or state that is not what the law and the calendar say.
+// Admission runs the admission demo against the server at the URL base, and prints a transcript to out: one application is refused,
+// and one runs from filing to expiry. The error lists every date or state that differs from what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	err := runSteps(p.fileCounterExample, p.fileAdmission, p.playHearings, p.playDecision, p.publishAdmission, p.playHandover, p.playUntilExpiry)
@@ -82,6 +82,7 @@ func (p *player) now() (time.Time, error) {
 	return clock.Now.In(calendar.Zone), nil
 }
 
+// logf prints a line of the transcript, after the demo's current time, which it asks the server for.
 func (p *player) logf(format string, args ...any) {
 	if p.out == io.Discard {
 		return
@@ -102,6 +103,7 @@ func (p *player) expect(what string, got, want any) {
 	p.mismatches = append(p.mismatches, fmt.Errorf("%s是 %v，应为 %v", what, got, want))
 }
 
+// getCase fetches the case p.number from the API, as the demo's operator.
 func (p *player) getCase() (apiclient.CaseDetail, error) {
 	c, err := p.clientFor("ops.bai")
 	if err != nil {
@@ -110,7 +112,7 @@ func (p *player) getCase() (apiclient.CaseDetail, error) {
 	return c.Case(p.ctx, p.number)
 }
 
-// waitForEnd waits until the case has ended. what names that in the error of a timeout.
+// waitForEnd waits until the case has ended, and returns it. what describes the awaited event in a timeout error.
 func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
 	err = apiclient.WaitUntil(p.ctx, what, func() (bool, error) {
 		d, err = p.getCase()
@@ -212,7 +214,7 @@ func (p *player) expectDueDay(stage, what, day string) error {
 	return err
 }
 
-// CounterExample is the application of 星梧区商务局 that the negative list forbids.
+// CounterExample returns a sample application of 星梧区商务局 for work that the list of prohibited work (负面清单) forbids.
 func CounterExample() admission.Form {
 	f := sampleform.Admission()
 	f.Title, f.Content = "商户扫码率 95%", "督促辖区商户扫码，商户扫码率达到 95%"

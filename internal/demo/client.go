@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// SignIn opens a session at a running demo.
+// SignIn returns a client that is signed in at the demo whose URL is base. Its cookies apply to the whole host.
 func SignIn(ctx context.Context, base, login, password string) (*apiclient.Client, error) {
 	c := apiclient.New(base)
 	c.HTTP.Jar = hostWideJar{c.HTTP.Jar}

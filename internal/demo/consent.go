@@ -24,12 +24,12 @@ type vote struct {
 	number       string
 	name         string
 	organiser    string // a login, as are the next three
-	committee    string // of the residents' committee, which is heard where it does not propose
+	committee    string // the residents' committee's login; empty if the committee itself proposes the poll
 	secretary    string
 	witness      string
 	form         consent.Form
 	roll         []ballot.Line
-	choices      func(all []letter) map[string]ballot.Choice // by number of the ballot
+	choices      func(all []letter) map[string]ballot.Choice // returns the choices by letter.No; the others do not vote
 	paperBallots int                                         // how many are cast offline, the last one at the door
 	outcome      rules.Outcome
 	why          string // the fraction that decides
@@ -71,8 +71,8 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 	return errors.Join(append(p.mismatches, err)...)
 }
 
-// OpenVote plays the poll of households until voting opens, and returns its number and all voting codes. Its running result is
-// visible.
+// OpenVote plays 槐荫社区's poll of households, with its running result visible, until voting opens.
+// It returns the case number and all voting codes.
 func OpenVote(ctx context.Context, base string, out io.Writer) (number string, codes []string, err error) {
 	p := newPlayer(ctx, base, out)
 	votes := sampleVotes(p)
@@ -126,7 +126,7 @@ func sampleVotes(p *player) []*vote {
 	}
 }
 
-// chooseFor59Voters has the developer and 58 owners of one home vote; the developer and the first yes owners agree.
+// chooseFor59Voters returns a vote.choices function: the developer votes yes, and so do the first yes of 58 single-home owners.
 func chooseFor59Voters(yes int) func([]letter) map[string]ballot.Choice {
 	return func(all []letter) map[string]ballot.Choice {
 		out := map[string]ballot.Choice{}
@@ -282,7 +282,7 @@ func (v *vote) settleAndVerify() error {
 	return v.expectStateAfterVote()
 }
 
-// recount verifies the public export with the independent program.
+// recount verifies the poll's public export with package verify, and records a mismatch if its outcome differs from verdict.
 func (v *vote) recount(verdict rules.Verdict) error {
 	content, err := apiclient.New(v.base).Download(v.ctx, "/public/polls/"+v.number+"/export")
 	if err != nil {

@@ -33,7 +33,8 @@ type editor struct {
 
 const designer = "admin.shui"
 
-// requestStep returns a step that sends a request about the definition, and stores the returned definition in e.open.
+// requestStep returns a step that sends body, with the revision added, to path below the definition e.open, and updates e.open.
+// If no definition is open yet, the step ignores path and creates one.
 func (e *editor) requestStep(login, method, path string, body map[string]any) func() error {
 	return func() error {
 		if e.open.Kind == "" {
@@ -49,7 +50,7 @@ func (e *editor) requestStep(login, method, path string, body map[string]any) fu
 	}
 }
 
-// editStep returns a step that changes and saves the draft, and stores the result of its check in e.proof.
+// editStep returns a step that logs what, applies change to the draft, saves it, and stores the server's check in e.proof.
 func (e *editor) editStep(what string, change func(d *flow.Definition)) func() error {
 	return func() error {
 		change(&e.open.Definition)
@@ -61,6 +62,7 @@ func (e *editor) editStep(what string, change func(d *flow.Definition)) func() e
 	}
 }
 
+// publish has the administrator submit the draft as a new version, and an operator approve it.
 func (e *editor) publish() error {
 	err := runSteps(e.requestStep(designer, http.MethodPost, "/versions", map[string]any{}), e.requestStep("ops.bai", http.MethodPost, "/review", map[string]any{"agree": true}))
 	e.logf("运行监控复核以后，「%s」第 %d 版发布", e.open.Definition.Name, e.open.Version)

@@ -142,7 +142,7 @@ func (r *communityElection) getBoard() (b electionBoard, err error) {
 	return b, err
 }
 
-// fileProgrammes has each street file the programme that opens its communities' elections, and waits for their case numbers.
+// fileProgrammes has each street file the programme that opens its communities' elections, and stores their numbers in races.
 func fileProgrammes(p *player, races []*communityElection) error {
 	of := map[string][]*communityElection{}
 	for _, r := range races {
@@ -352,7 +352,7 @@ func (r *communityElection) arrangeSecondBallot() error {
 	return nil
 }
 
-// postpone has the street fix another election day: exactly two thirds are not more than two thirds.
+// postpone has the street move the election 14 days on after a missed quorum, and prepares a count sheet that meets the quorum.
 func (r *communityElection) postpone() error {
 	r.form.Day = r.form.Day.AddDays(14)
 	if err := r.submitForm(r.street, election.NewDay.Name); err != nil {
@@ -363,7 +363,7 @@ func (r *communityElection) postpone() error {
 	return nil
 }
 
-// certify files the result and hands over to the new committee.
+// certify has the street approve the result, plays the handover and the choice of supervisors, and checks the case's result.
 func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err

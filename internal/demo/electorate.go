@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/election"
 )
 
-// PersonNumber makes an identity number of the region 990101, which does not exist, with the right check (GB 11643).
+// PersonNumber returns a valid identity number (GB 11643) in the fictional region 990101. born is YYYYMMDD; n is below 1000.
 func PersonNumber(born string, n int) string {
 	text, sum := fmt.Sprintf("990101%s%03d", born, n), 0
 	for i, r := range text {
@@ -46,7 +46,7 @@ func (r *communityElection) rollFile(guest string) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// uploadRoll uploads the voters' roll, and checks which entries the server omits or flags.
+// uploadRoll uploads the roll and checks which entries the server omits or flags. 灯塔's roll gets one voter of 潮声 (r.guest).
 func (r *communityElection) uploadRoll() error {
 	c, err := r.clientFor(r.organiser)
 	if err != nil {
@@ -74,7 +74,7 @@ func (r *communityElection) uploadRoll() error {
 	return c.Upload(r.ctx, path, "选民名单.csv", file, map[string]string{"accept": "true"}, new(electorate.Edition))
 }
 
-// correctRoll shows that a voter on two communities' rolls blocks the roll, and replaces that voter.
+// correctRoll checks that a voter who is on two rolls blocks the roll, and replaces that voter. Without r.guest it does nothing.
 func (r *communityElection) correctRoll() error {
 	if r.guest == "" {
 		return nil

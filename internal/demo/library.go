@@ -23,6 +23,7 @@ type sample struct {
 	texts        map[string]string
 }
 
+// templateSamples returns a sample case for each template that the demo plays.
 func samples() []sample {
 	type words = map[string]string
 	return []sample{
@@ -45,7 +46,7 @@ func samples() []sample {
 	}
 }
 
-// Library plays the usual path of every template except 我要报事, and prints the transcripts.
+// Library plays the usual path of each of the ten templates that have a sample case, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	for _, s := range samples() {
@@ -75,7 +76,7 @@ func (p *player) newWalk(s sample) *walk {
 	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, stepsByRound: map[string]flow.Step{}}
 }
 
-// fillForm sets w.form to the values that the path needs at a stage.
+// fillForm rebuilds w.form: the fields of stage get sample values that lead along the path; login uploads any attachments.
 func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	now, err := w.now()
 	form := map[string]any{}

@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure/party"
 )
 
-// playPartyElection plays the election of 槐荫社区's Party organisation. 37 of 46 members attend, just the quorum. 24 votes
-// elect, 23 only if a majority of those present suffices (the street decides), and 18 do not.
+// playPartyElection plays the election of 槐荫社区's Party organisation. 37 of 46 members attend, just the quorum. A candidate with
+// 24 votes is elected, one with 18 is not, and one with 23 only because the street accepts a majority of those present.
 func (p *player) playPartyElection() (err error) {
 	const secretary, office = "sq0101.jing", "jd01.jin"
 	departments := map[string]string{"XW-ZZB": "zzb.he", "XW-JW": "jw.cao"}

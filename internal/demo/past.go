@@ -20,7 +20,7 @@ const (
 // lastWeek is the number of the last week of the past.
 const lastWeek = 20
 
-// week returns the Wednesday of week n of the past. Stories act on that day only: every jump of the clock wakes every open case.
+// week returns the Wednesday n weeks after 2026-04-15. Stories act only then, because each jump of the clock wakes all cases.
 func week(n int) calendar.Date { return mustParseDate("2026-04-15").AddDays(7 * n) }
 
 // agenda holds the remaining steps of the stories that make up the demo's past.
@@ -36,8 +36,8 @@ type entry struct {
 	do  func() error
 }
 
-// Past plays five months of work on a demo that has just begun at PastFrom, writes its progress, and leaves it at Present with
-// cases in all states. An interrupted run is not resumed; a demo at Present or later is left alone.
+// Past plays five months of work on a demo that has just begun at PastFrom, and leaves it at Present with cases in all states.
+// After an interrupted run it only advances to Present and returns an error. A demo at Present or later is left alone.
 func Past(ctx context.Context, base string, progress io.Writer) error {
 	a := &agenda{progress: progress, player: newPlayer(ctx, base, io.Discard)}
 	now, err := a.now()
@@ -78,7 +78,7 @@ func (a *agenda) play() error {
 	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)
 }
 
-// runUntil runs the entries planned for the days before a moment.
+// runUntil runs and removes the entries of the days that end before to. It advances the clock to each entry's day.
 func (a *agenda) runUntil(to time.Time) error {
 	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
 		e := a.entries[0]

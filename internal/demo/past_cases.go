@@ -31,7 +31,7 @@ func (p *player) fileStep(login string, kind procedure.Kind, form any) func() er
 	}
 }
 
-// advanceStep returns a step that calls advanceTo.
+// advanceStep returns a step that advances the demo's clock to moment, written as "2006-01-02 15:04".
 func (p *player) advanceStep(moment string) func() error {
 	return func() error { return p.advanceTo(moment) }
 }
@@ -41,7 +41,7 @@ func (p *player) sendStep(login, method, path string, body map[string]any) func(
 	return func() error { return p.send(login, method, path, body, nil) }
 }
 
-// answerStep returns a step that calls answerAll, and adds the case's number to its error.
+// answerStep returns a step in which each of logins answers its task in a stage of the current case.
 func (p *player) answerStep(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
 	return func() error {
 		if err := p.answerAll(stage, answer, opinion, logins...); err != nil {
@@ -111,7 +111,7 @@ func (a *agenda) planAdmissions() {
 	}
 }
 
-// planAdmission plans an application week by week, until its fate or the present stops it.
+// planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen and where they stop.
 func (a *agenda) planAdmission(m application) {
 	p, f, n := a.newStory(), sampleform.Admission(), m.week
 	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"

@@ -14,8 +14,8 @@ func (a *agenda) planSecondPost() {
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
 }
 
-// planNewCommunity adds what a real district has: a community and its head with the same names as in another street. The head
-// holds two posts (一肩挑) and has a task in each; the other posts are vacant.
+// planNewCommunity plans a second 槐荫社区 in another street, whose head is a namesake of the first one's. The head holds two
+// posts (一肩挑) and gets a task in each, from two new cases; the other posts stay vacant.
 func (a *agenda) planNewCommunity() {
 	const code, head = "0203", "sq0203.tao"
 	admin := func(path string, body map[string]any) func() error {

@@ -90,7 +90,7 @@ func (b *buyer) advanceToDueDay(stage, day string) error {
 	return b.advanceTo(day + " 10:00")
 }
 
-// fileOverlongService checks that a service of 37 months is refused.
+// expectOverlongServiceRefused tries to file a service of 37 months, and checks that it is refused.
 func (b *buyer) fileOverlongService() error {
 	long := b.form
 	long.Steady, long.Until = true, mustParseDate("2029-12-31")
@@ -237,7 +237,7 @@ func (b *buyer) playChallenge() (err error) {
 	return (&buyer{player: &own}).answerAndAttach(headLogin, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
 }
 
-// signContract signs the contract, performs the duties that follow, and files a late 投诉.
+// signContract signs the contract, performs each duty that follows on its last day, and checks that a late 投诉 is refused.
 func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
@@ -261,6 +261,7 @@ func (b *buyer) signContract() error {
 	return b.fileLateComplaint()
 }
 
+// expectLateComplaintRefused advances to the day after the deadline for a 投诉, and checks that filing one is refused.
 func (b *buyer) fileLateComplaint() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err

@@ -92,7 +92,7 @@ func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
 	return b.answerWithForm(purchase.Acceptance.Name, procedure.Submit)
 }
 
-// payPart pays the accepted amount of a part, after checking that one fen more is refused.
+// payPart checks that milestone number part is due by the date last and that one fen too much is refused, then pays it on day.
 func (b *buyer) payPart(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)

@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// playService accepts and pays both parts. In the first, an item fails and is rectified before the payment.
+// playService accepts and pays both milestones of the contract. In the first, an item fails and is rectified before the payment.
 func (b *buyer) playService() error {
 	for i, part := range []struct {
 		accept, pay string // the last day for the payment

@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/apiclient"
 )
 
-// Report plays 我要报事 from a resident's phone to the call back, and then a procedure that an administrator designs. It returns
-// an error for every date that differs from the district's matrix and the calendar.
+// Report plays 我要报事 from a resident's filing to the follow-up call (回访), and then a procedure that an administrator designs.
+// It returns an error for every unexpected date or result.
 func Report(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	err := runSteps(p.playBrokenLampReport, p.playOwnProcedure)
@@ -36,7 +36,7 @@ func nightPicture() []byte {
 	return file.Bytes()
 }
 
-// reportStep returns a step in which a resident files a report. It stores the receipt in kept.
+// reportStep returns a step in which a resident files a report, which becomes the current case. It stores the receipt in kept.
 func (p *player) reportStep(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
 	return func() (err error) {
 		*kept, err = apiclient.New(p.base).FileReport(p.ctx, kindOf("report"), form, pictures...)
@@ -104,12 +104,12 @@ func (p *player) playBrokenLampReport() error {
 		p.verifyEventLog)
 }
 
-// expectDueDayStep returns a step that checks the due day of a stage's task.
+// expectDueDayStep returns a step that checks that a stage's task is due on day. what labels the check in the output.
 func (p *player) expectDueDayStep(stage, what, day string) func() error {
 	return func() error { return p.expectDueDay(stage, what, day) }
 }
 
-// expectClockEndStep returns a step that checks the last day of one of the case's clocks.
+// expectClockEndStep returns a step that checks that a clock of the case ends on day. what labels the check in the output.
 func (p *player) expectClockEndStep(clock, what, day string) func() error {
 	return func() error {
 		d, err := p.getCase()

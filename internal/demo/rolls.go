@@ -8,9 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// TingyuRoll is the owners' roll of 听雨花园: 100 units of 80.00 m², which are 87 heads and 8,000.00 m². The developer votes for ten of
-// them, of which one is sold and not yet delivered; one buyer has five; 85 belong each to its own owner, one to two spouses, one to a
-// minor.
+// TingyuRoll returns the owners' roll of 听雨花园: 100 homes of 80.00 m² with 87 voters. The developer votes for ten homes (one is
+// sold but not delivered), one buyer has five, and 85 have a voter each, among them a married couple and a minor.
 func TingyuRoll() []ballot.Line {
 	const five = "K003"
 	special := map[string]string{ // code: buyer
@@ -109,7 +108,7 @@ func inventOwner(i int) ballot.Owner {
 
 func telephone(i int) string { return fmt.Sprintf("000-0000-%04d", i+1) }
 
-// numeral writes 1 to 99 in Chinese.
+// chineseNumeral returns n, from 1 to 99, in Chinese numerals.
 func numeral(n int) string {
 	digit := []rune("〇一二三四五六七八九")
 	text := ""

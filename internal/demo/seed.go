@@ -217,8 +217,7 @@ func isConflict(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
 
-// seedLibrary publishes the templates unchanged, except "simple", from which a visitor starts a new procedure, and those that a
-// copy must bind to the district.
+// seedLibrary publishes the built-in templates in the district, except "simple" and those whose NeedsBinding is true.
 func seedLibrary(ctx context.Context, s Seeder) error {
 	for _, name := range flow.Templates() {
 		if name == "simple" || flow.Template(name).NeedsBinding() {
@@ -236,7 +235,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 // kindOf returns the kind under which the district has published a template.
 func kindOf(template string) procedure.Kind { return procedure.Kind("xw-" + template) }
 
-// seedLists publishes the list of 2026 and one small revision, so that there is something to compare.
+// seedLists imports the district's task lists of 2026 and one small revision, so that there are two versions to compare.
 func seedLists(ctx context.Context, s Seeder) error {
 	list, err := rules.LoadList("local.xw.list")
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 
 var directors = []string{"sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou"}
 
+// expectProhibitedWorkRefused tries to file an admission of work on the prohibited list, and checks that it is refused.
 func (p *player) fileCounterExample() error {
 	if err := p.advanceTo("2026-09-07 09:05"); err != nil {
 		return err
@@ -95,7 +96,7 @@ func (p *player) publishAdmission() error {
 	return nil
 }
 
-// nextListVersion returns the list version after v, which is of 2026. Other cases may have changed the list before.
+// nextListVersion returns the number of the task list version after v, such as 2026.3 after 2026.2. v must be of 2026.
 func nextListVersion(v record.ListVersion) string {
 	n, _ := strconv.Atoi(strings.TrimPrefix(v.Version, "2026.")) // another year: the comparison fails
 	return fmt.Sprint("2026.", n+1)
@@ -126,7 +127,7 @@ func (p *player) playHandover() error {
 		p.expectStateStep("经费全部到位后的状态", procedure.Executing))
 }
 
-// expectStateStep returns a step that checks the state of the case.
+// expectStateStep returns a step that checks that the current case is in the state want. what labels the check in the output.
 func (p *player) expectStateStep(what string, want procedure.CaseState) func() error {
 	return func() error {
 		d, err := p.getCase()

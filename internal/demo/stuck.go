@@ -47,7 +47,7 @@ func (s *incidentStory) advanceBy(d time.Duration) error {
 	return s.setClock(now.Add(d))
 }
 
-// fileApplication files an application of 区统计局 that asks one community.
+// fileApplication files an admission case titled what for one community, makes it current, and adds it to s.toWithdraw.
 func (s *incidentStory) fileApplication(what, community string) (string, error) {
 	now, err := s.now()
 	if err != nil {
@@ -101,7 +101,7 @@ func (s *incidentStory) setAccountEnabled(login string, enabled bool) error {
 	return s.send("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
 }
 
-// isActivityFailing reports whether an activity of a case fails repeatedly. It waits briefly for one to begin.
+// isActivityFailing waits until a pending activity of the case is past its third attempt (true), or none is pending (false).
 func (s *incidentStory) isActivityFailing(number string) (failing bool, err error) {
 	tries := 0
 	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {

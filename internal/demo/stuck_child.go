@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// makeChildFailed publishes a procedure that opens a vote, and files it with a title that is too long for a vote.
+// makeChildFailed causes a child_failed incident: it files a new procedure that opens a poll, with a title too long for a poll.
 func (s *incidentStory) makeChildFailed() error {
 	const applicant = "sq0101.tao"
 	e := &editor{player: s.player}

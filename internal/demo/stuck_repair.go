@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// repairAll repairs the incidents in reverse order, so the program's come first, and waits until all are resolved.
+// repairAll repairs the incidents, newest first so that the workers run again early, and sweeps until all are resolved.
 func (s *incidentStory) repairAll() error {
 	s.logf("三、处置：")
 	for _, t := range slices.Backward(s.incidents) {
@@ -74,7 +74,7 @@ func (s *incidentStory) waitForWorkers() error {
 	})
 }
 
-// applyRepair applies an operator's repair to the case of an incident. 督查 confirms an irreversible one.
+// applyRepair has the operator apply the remedy in order, a request body, to t's case. 督查 confirms an irreversible remedy.
 func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) error {
 	var r struct {
 		Results []struct {

@@ -63,7 +63,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 	return nil // the list will say what is missing
 }
 
-// loseVote makes a poll unable to pass: three of eight vote no, on paper, which cannot be changed.
+// loseVote causes the incident of a poll that cannot pass: it opens v and casts three of its eight ballots as no, on paper.
 func (s *incidentStory) loseVote(v *vote) error {
 	if err := v.submitScheme(); err != nil {
 		return err

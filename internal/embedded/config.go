@@ -23,9 +23,9 @@ const (
 	shards      = 1 // fixed for ever when the file is made; more shards gain nothing on one SQLite connection
 )
 
-// storeConfig describes the data file to the engine. The instance distinguishes one start from the next in the same
-// process: the engine's SQLite plugin keeps its connections for ever, by name, and would otherwise hand out a
-// connection to a file that a migration has renamed since. SQLite ignores the parameter "setup".
+// storeConfig returns the engine's SQL configuration for the data file at path. instance must differ for each start in a process: the
+// SQLite plugin keeps its connections for ever, by name, and would otherwise return one to a file that a migration has renamed since.
+// instance is passed as the parameter "setup", which SQLite ignores.
 func storeConfig(path, instance string) *config.SQL {
 	return &config.SQL{
 		PluginName:   pluginName,

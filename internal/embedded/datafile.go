@@ -66,12 +66,13 @@ type dataFile struct {
 	logger *slog.Logger
 }
 
-func (d dataFile) path() string      { return filepath.Join(d.dir, dataName) }
+func (d dataFile) path() string { return filepath.Join(d.dir, dataName) }
+
+// temporaryPath returns the path under which a new data file is built before it is renamed.
 func (d dataFile) freshPath() string { return filepath.Join(d.dir, freshName) }
 
-// prepare leaves a data file with this build's schema in the folder: it makes one, or migrates the one that is there,
-// or finds that nothing needs doing. Whenever it is interrupted, the folder holds either the old file or the new one,
-// whole, and the next call carries on.
+// prepare creates or migrates the data file, if needed, so that it has this build's schema. It refuses a foreign file, and a newer
+// engine's schema. After an interruption the folder holds the whole old or new file, and the next call continues.
 func (d dataFile) prepare(ctx context.Context) error {
 	if err := d.removeLeftovers(); err != nil {
 		return err
@@ -225,8 +226,8 @@ func (d dataFile) writeVersion(ctx context.Context) error {
 	return nil
 }
 
-// checkpoint writes the log back into the data file after the engine has stopped, so that the one file can be copied.
-// Nothing is lost if it cannot: SQLite does the same at the next opening.
+// checkpoint writes SQLite's write-ahead log into the data file after the engine has stopped, so that the file alone can be copied.
+// A failure loses nothing: SQLite does the same when it next opens the file.
 func (d dataFile) checkpoint(ctx context.Context) error {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
@@ -236,7 +237,7 @@ func (d dataFile) checkpoint(ctx context.Context) error {
 	return errors.Join(err, db.Close())
 }
 
-// openSQLite opens a file with one connection. The first option is SQLite's mode, the others are pragmas.
+// openSQLite opens a file with one connection. mode is a URI parameter such as "mode=rw"; each pragma has the form name=value.
 func openSQLite(path, mode string, pragmas ...string) (*sql.DB, error) {
 	name := "file:" + uriPath(path) + "?" + mode + "&_pragma=busy_timeout=10000"
 	for _, pragma := range pragmas {

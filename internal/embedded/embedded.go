@@ -65,21 +65,21 @@ type Server struct {
 	tls       mutualTLS
 	logger    engineLogger
 	lock      *folderLock
-	limit     time.Duration // of shutdown
+	limit     time.Duration // how long shutdown waits for the engine
 	stop      func() error
 }
 
 // HostPort returns the address clients dial.
 func (s *Server) HostPort() string { return s.hostPort }
 
-// Namespace returns the namespace that Start ensured.
+// Namespace returns the engine's main namespace: Options.Namespace or its default.
 func (s *Server) Namespace() string { return s.namespace }
 
 // Stop stops the engine and unlocks the folder. It returns within 15 seconds; when the engine has not stopped by
 // then, the folder stays locked until the process ends. Further calls return the first result.
 func (s *Server) Stop() error { return s.stop() }
 
-// Start runs the engine and returns when it serves. It ends early when ctx does, and after 60 seconds in any case.
+// Start starts the engine and returns once it serves. It gives up when ctx ends, or after 60 seconds; a started engine runs until Stop.
 // Every error has an *Error in its chain.
 func Start(ctx context.Context, o Options) (*Server, error) { return start(ctx, o, pickPorts) }
 

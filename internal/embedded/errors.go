@@ -24,7 +24,7 @@ type Error struct {
 	Cause   error  // may be nil; for logs, not for screens
 }
 
-// Error implements error: sentence, code, cause.
+// Error returns the message, the code in brackets, and the cause if there is one.
 func (e *Error) Error() string {
 	text := fmt.Sprintf("%s [%s]", e.Message, e.Code)
 	if e.Cause != nil {

@@ -17,6 +17,7 @@ const lockName = "lock"
 // nobody refers to it, and a caller that drops its *Server still has an engine running.
 type folderLock struct{ descriptor int }
 
+// lockFolder takes the data folder's exclusive lock without waiting. It fails with CodeLocked if the lock is already held.
 func lockFolder(dir string) (*folderLock, error) {
 	descriptor, err := syscall.Open(filepath.Join(dir, lockName), syscall.O_CREAT|syscall.O_RDWR|syscall.O_CLOEXEC, 0o600)
 	if err != nil {

@@ -61,7 +61,7 @@ func (l engineLogger) Debug(string, ...tag.Tag) {}
 // Info does nothing, see Debug.
 func (l engineLogger) Info(string, ...tag.Tag) {}
 
-// Warn writes the line unless the engine is stopping.
+// Warn logs a warning, unless the engine is stopping or the message is the expected noHTTPPortWarning.
 func (l engineLogger) Warn(message string, tags ...tag.Tag) {
 	if !strings.HasPrefix(message, noHTTPPortWarning) {
 		l.writeUnlessStopping(slog.LevelWarn, message, tags)

@@ -32,7 +32,7 @@ func (d dataFile) migrate(ctx context.Context, have stamp) error {
 	return nil
 }
 
-// migrationSteps lists the steps of migrate. Between any two of them the process may die.
+// migrationSteps returns the steps of migrate for a file with the stamp have. A crash between any two of them loses no data.
 func (d dataFile) migrationSteps(ctx context.Context, have stamp) []func() error {
 	return []func() error{
 		func() error {
@@ -44,7 +44,8 @@ func (d dataFile) migrationSteps(ctx context.Context, have stamp) []func() error
 	}
 }
 
-// copyOld attaches the old file and copies its tables into the main database of the connection, in one transaction.
+// copyOld checkpoints the old data file, copies its tables into conn's main database in one transaction, and checks the copy.
+// It returns lostData, and copies nothing, if the new schema has no place for some data.
 func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if _, err := conn.ExecContext(ctx, "ATTACH DATABASE ? AS old", "file:"+uriPath(d.path())+"?mode=rw"); err != nil {
 		return fmt.Errorf("attach: %w", err)
@@ -88,7 +89,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 
 var errBroken = errors.New("the copy is not sound")
 
-// copyTable copies the columns both tables have. Generated columns are computed anew.
+// copyTable replaces a table's rows in the new database with the old one's, if it has any, in the stored columns that both have.
 func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	columns, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_xinfo(?1, 'main') AS n
 		JOIN pragma_table_xinfo(?1, 'old') AS o ON o.name = n.name AND o.hidden = 0
@@ -125,8 +126,8 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	return nil
 }
 
-// dropLog removes the old file's log after it has been written back. A log left behind would be replayed onto
-// the new file, which bears the same name, and destroy it.
+// dropLog removes the data file's -wal and -shm files, and fails if the write-ahead log is not empty. A log left behind would be
+// replayed onto the new file of the same name, and destroy it.
 func (d dataFile) dropLog() error {
 	wal := d.path() + "-wal"
 	info, err := os.Stat(wal)
@@ -141,8 +142,8 @@ func (d dataFile) dropLog() error {
 	return syncPath(d.dir)
 }
 
-// backUpOld gives the old file a second name, or copies it where the file system has no hard links. An earlier backup
-// of the same schema is never overwritten.
+// backUpOld hard-links the data file as temporal.db.<hash>.bak, or copies it if linking fails. hash identifies the old schema.
+// If another backup has that name, the new one gets a number.
 func (d dataFile) backUpOld(hash string) error {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf("%s.%s.bak", d.path(), hash)
@@ -174,7 +175,7 @@ func sameFile(a, b string) bool {
 	return err == nil && os.SameFile(first, second)
 }
 
-// copyFile copies a file under a temporary name, on the disk, and renames the copy.
+// copyFile copies from to a temporary file, fsyncs that and renames it to to.
 func copyFile(from, to string) (err error) {
 	in, err := os.Open(from)
 	if err != nil {

@@ -72,7 +72,7 @@ type engineDB interface {
 	VerifyVersion() error
 }
 
-// timersURI returns the URI for reading the engine's file. Its time format must be the writer's: SQLite compares times as text.
+// timersURI returns the URI of the read-only connection for timers. Its time format must be the writer's: SQLite compares times as text.
 func timersURI(cfg *config.SQL) string {
 	v := url.Values{"mode": {"rw"}, "_time_format": {"sqlite"}, "_pragma": {"query_only=1", "busy_timeout=10000"}}
 	return "file:" + cfg.DatabaseName + "?" + v.Encode()

@@ -56,7 +56,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 	return nil
 }
 
-// watchHealth follows the health of the frontend until it serves. The port opens before that.
+// waitUntilHealthy blocks until the frontend reports that it serves, which is later than its port opens.
 func watchHealth(ctx context.Context, conn *grpc.ClientConn) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream

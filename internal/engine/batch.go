@@ -13,7 +13,7 @@ type Batches struct {
 	queue, workflow, signal string
 }
 
-// NewBatches returns a Batches. c is a client of the sweeps' namespace.
+// NewBatches returns a Batches that starts the workflow type on the task queue and wakes it with signal. c uses the sweeps' namespace.
 func NewBatches(c client.Client, queue, workflow, signal string) *Batches {
 	return &Batches{c, queue, workflow, signal}
 }

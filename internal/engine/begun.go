@@ -45,7 +45,7 @@ func (m *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	return nil, nil
 }
 
-// Forget deletes the closed workflow of a case, so that the case can be started again under its number.
+// Forget deletes a case's closed workflow, if any, so that the case can be started again under its number. It refuses a running one.
 func (m *Inspector) Forget(ctx context.Context, number string) error {
 	in, known, err := m.Inside(ctx, number)
 	if err != nil || !known {
@@ -70,7 +70,7 @@ func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []stri
 	return numbers, err
 }
 
-// Terminate terminates a case's workflow without changing the store. Its history is kept.
+// Terminate terminates the workflow run that in describes, unless it has ended. It keeps the history and does not change the store.
 func (m *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: operatorIdentity(by), Reason: by.Reason})

@@ -112,7 +112,7 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{StartWorkflowOperation: start, UpdateOptions: update})
 }
 
-// Recover starts the workflow of a case from a script that leads to the event head. It terminates any workflow that the case has.
+// Recover terminates a case's workflow, if any, and starts one that replays script to rebuild the case up to its event number head.
 func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int64, script []byte) error {
 	_, err := e.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
 		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.searchAttributes(filing),

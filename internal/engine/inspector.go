@@ -54,8 +54,7 @@ func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	return all, err
 }
 
-// problemCause extracts the cause from the engine's mark on a failing workflow:
-// cause=WorkflowTaskFailedCauseNonDeterministicError.
+// problemCause returns the cause in the search attribute TemporalReportedProblems, such as "NonDeterministicError", or "unknown".
 func problemCause(attributes *commonpb.SearchAttributes) string {
 	text := string(attributes.GetIndexedFields()["TemporalReportedProblems"].GetData())
 	_, after, ok := strings.Cut(text, "cause=")
@@ -109,7 +108,7 @@ func (m *Inspector) eachWorkflow(ctx context.Context, query string, f func(*work
 	}
 }
 
-// Inside describes a case's workflow. ok is false if there is none.
+// Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false if there is none.
 func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
@@ -219,8 +218,8 @@ func (m *Inspector) eachPending(ctx context.Context, number string, f func(*comm
 	return nil
 }
 
-// Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's
-// backoff, which may be long. Earlier history is kept, because completed steps are on record with their times.
+// Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's long backoff.
+// It refuses a workflow that is not failing. Earlier history is kept, because completed steps are on record with their times.
 func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairRequest) error {
 	in, ok, err := m.Inside(ctx, number)
 	if err != nil {

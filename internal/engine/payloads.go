@@ -62,6 +62,7 @@ func isEventReadable(ctx context.Context, data converter.DataConverter, e *histo
 	return all, err
 }
 
+// isPayloadReadable reports whether data can decrypt and decode the payload. An empty payload counts as readable.
 func isPayloadReadable(data converter.DataConverter, p *commonpb.Payload) bool {
 	if len(p.GetData()) == 0 {
 		return true

@@ -30,10 +30,9 @@ const (
 	wholePage    = 256
 )
 
-// Progress reports whether a workflow's history has reached the case event seq, and whether the history is damaged. It reads from the
-// end and stops at that event; with whole it reads on to the start. It needs no worker, because events leave a workflow only in the reply
-// to an update or as the input of the activity Record.
-// A payload that cannot be decoded is damage too: a program starts only with every key that has not been given up or retired.
+// Progress reports whether the history of the workflow run in has reached case event seq, and whether it is damaged. It reads
+// backwards to that event, or to the start if whole is set. It needs no worker: events leave a workflow only in update replies and
+// as input of the activity Record. An undecodable payload is damage too, since a program starts only with all keys still in use.
 func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
@@ -115,7 +114,8 @@ func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, er
 	return recorded, err
 }
 
-// decodeCaseEvents returns the case events in a history event, and the last sequence number that it proves to have been recorded.
+// decodeCaseEvents returns the case events in e, and the last sequence number that e proves to be in the event log. Call it newest
+// first with one written map: it notes there, by scheduling event, which activities succeeded, and reads that in later calls.
 func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
@@ -147,8 +147,8 @@ func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, w
 	return events, recorded, err
 }
 
-// FiledBy returns the id of the command that filed a case, by its workflow. It is empty if the engine does not have the case, or
-// has it under another key.
+// FiledBy reads from a case's workflow input the id of the command that filed it. It returns "" if the engine has no such
+// workflow, or if the input is encrypted with another installation's key.
 func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
 	r, err := m.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
 		Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})

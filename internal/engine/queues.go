@@ -21,7 +21,7 @@ type Lane struct {
 	Kind     string   // workflow, activity
 	Pollers  []Poller // those that get work, most recent first; the engine forgets them after some minutes
 	Versions record.Versions
-	Backlog  int64 // about how much of it nobody has taken
+	Backlog  int64 // the approximate number of tasks that no worker has taken
 	Oldest   time.Duration
 	// Added and Taken are rates per second over the last half minute. They exclude tasks that bypass the queue (the
 	// next steps of a workflow that the worker has cached).
@@ -77,7 +77,7 @@ func routingVersion(p *taskqueuepb.PollerInfo) string {
 	return ""
 }
 
-// Serves returns an error unless the work of a queue goes to the workers of a version.
+// Serves returns an error unless the engine routes the queue's workflow tasks to the workers whose build id is version.
 func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
 	r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
 		Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
@@ -99,7 +99,7 @@ func buildID(p *taskqueuepb.PollerInfo) string {
 	return p.GetWorkerVersionCapabilities().GetBuildId()
 }
 
-// Queue returns the statistics of a task queue, combined over workflow and activity tasks.
+// Queue returns a task queue's backlog of workflow and activity tasks, and its workflow pollers. title only labels the result.
 func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
 	lanes, err := m.QueueStats(ctx, name)

@@ -13,7 +13,7 @@ type Sweeper struct {
 	queue, workflow string
 }
 
-// NewSweeper returns a Sweeper. c is a client of the sweeps' namespace.
+// NewSweeper returns a Sweeper that starts the named workflow type on a task queue. c is a client of the sweeps' namespace.
 func NewSweeper(c client.Client, queue, workflow string) *Sweeper {
 	return &Sweeper{c, queue, workflow}
 }

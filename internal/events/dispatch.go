@@ -43,7 +43,7 @@ type Dispatcher struct {
 
 const queueBatch = 200
 
-// Dispatch starts to serve every subscription that is not being served by this process, and returns without waiting.
+// Dispatch starts a goroutine that sends the due webhooks of each active subscription, unless this process has one. It does not wait.
 func (d *Dispatcher) Dispatch(ctx context.Context) error {
 	all, err := d.Queue.Subscriptions(ctx, "")
 	for _, sub := range all {
@@ -77,7 +77,8 @@ func (d *Dispatcher) serve(ctx context.Context, sub record.Subscription) error {
 	}
 }
 
-// enqueueAndSend queues new events and makes one attempt. It reads subscription and account anew, so that a change applies to the next request.
+// enqueueAndSend queues new events for subscription id and tries to send one due push. more tells the caller to call again.
+// It reloads subscription and account, so that a change applies to the next request, and does nothing if either is disabled.
 func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (more bool, err error) {
 	sub, err := d.Queue.Subscription(ctx, account, id)
 	if err != nil || sub.State != record.SubscriptionActive {
@@ -107,7 +108,7 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 	return more || len(outcomes) > 0, err
 }
 
-// enqueue queues pushes for the next batch of events after the subscription's position, and reports whether more follow.
+// enqueue queues pushes for the subscription's next batch of events, advances its position, and reports whether more follow.
 func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *access.Principal) (more bool, err error) {
 	b, err := Read(ctx, d.Queue, who, Query{After: sub.Position, Types: sub.Types, Limit: queueBatch})
 	if err != nil || b.Next == sub.Position {
@@ -122,13 +123,13 @@ func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *
 	return b.More, d.Queue.QueuePushes(ctx, sub, b.Next, pushes, d.Now())
 }
 
-// PushOf returns the push of an event to a subscription.
+// PushOf builds the webhook delivery (push) of event e for the subscription with that id. It stores and sends nothing.
 func PushOf(subscription string, e FeedEvent) (record.Push, error) {
 	body, err := json.Marshal(e)
 	return record.Push{Subscription: subscription, ID: e.ID, Position: e.position, Case: e.Data.Case, Type: e.Type, Body: string(body)}, err
 }
 
-// claim leases the next push of a subscription, if one is due, and checks that the account still sees its case.
+// claim leases a subscription's next due push, if any, and marks it as withheld if the account may no longer see its case.
 func (d *Dispatcher) claim(ctx context.Context, sub record.Subscription, who *access.Principal, now, until time.Time) ([]attempt, error) {
 	p, err := d.Queue.ClaimPush(ctx, sub.ID, now, until)
 	if p == nil || err != nil {

@@ -100,7 +100,8 @@ type Batch struct {
 // maxScannedChanges is how many changes one read looks at, which bounds its time for a reader who sees few of them.
 const maxScannedChanges = 100_000
 
-// Read returns the events after a position that a principal may see now, oldest first. Every reader gets a restore, whatever it selects.
+// Read returns the next batch of events that match q and that who may see now, oldest first. A restore of the database comes as a
+// batch of its own, whatever q selects. Read refuses a position beyond the last event.
 func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch, error) {
 	head, err := r.LastChange(ctx)
 	if err != nil {
@@ -160,7 +161,7 @@ func describeRestore(r record.Restore) FeedEvent {
 	return e
 }
 
-// describeChange reads the case event behind a change, and returns it as a feed event for the user reader.
+// describeChange loads the case event behind change c and converts it to a feed event. reader is the receiving user's id.
 func describeChange(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
 	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
 	if err != nil {

@@ -65,6 +65,7 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 	return checkStatus(a.status)
 }
 
+// newSignedRequest builds the webhook request for p. The subscription's former secret signs it too, until that secret expires.
 func newSignedRequest(ctx context.Context, sub record.Subscription, p record.Push, now time.Time) (*http.Request, error) {
 	secrets := []string{sub.Secret}
 	if sub.Former != "" && now.Before(sub.FormerUntil) {
@@ -93,7 +94,7 @@ func checkStatus(status int) error {
 	return fmt.Errorf("对方回答 %d", status)
 }
 
-// outcome returns what the result of an attempt means for the push and its subscription.
+// outcome converts an attempt's result to the push's new state and retry time, and to any pause or stop of its subscription.
 func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	o := record.PushOutcome{State: record.PushDelivered, Attempt: record.PushAttempt{At: result.At, Status: a.status}}
 	if result.Err == nil {

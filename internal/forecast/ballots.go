@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// judgeBallot simulates the activity CountBallot: it returns the next count, with the consequences that the event log shows.
+// judgeBallot simulates the activity CountBallot. It returns nextCount, with Unvetted set if the event log shows write-in
+// candidates vetted after it. For a revised count that the log does not have, it returns the previous count unchanged.
 func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
@@ -36,7 +37,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	return j
 }
 
-// recordedCountRefusal returns why the next count of a vote was refused, if the record shows that 计票 was asked again at once.
+// recordedCountRefusal returns why a poll's count was refused, if the event log repeats the latest 计票 task, and otherwise "".
 func (p *simulation) recordedCountRefusal() string {
 	played, all := p.countAndWitnessTasks(p.timeline.events), p.countAndWitnessTasks(p.Events)
 	if n := len(played); n > 0 && n < len(all) && all[n-1].Stage == "count" && all[n].Stage == "count" {

@@ -87,7 +87,7 @@ func newSimulation(ctx context.Context, c Case, now time.Time) *simulation {
 		clock: c.Filing.Clock, facts: c.Filing.Facts, timeline: newTimeline()}
 }
 
-// runWorkflow starts the case's workflow in a test environment, and runs player beside it until player returns.
+// runWorkflow runs the case's workflow in a test environment, with player as a coroutine that drives it, until player returns.
 func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
@@ -156,7 +156,7 @@ func (p *simulation) result() procedure.Forecast {
 
 func (p *simulation) caseTime(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
 
-// sleep lets d pass. Even with 0 it waits until the case's workflow is blocked.
+// sleep advances simulated time by d. Even with 0 it waits until the case's workflow is blocked.
 func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }

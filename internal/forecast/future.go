@@ -93,8 +93,8 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask sends a task the first forward answer that given does not yet list for the same question. It skips an optional task, and
-// sets p.dependsOn, which ends the simulation, if no answer can be assumed or the workflow refuses it.
+// answerTask gives t its first forward answer that given does not list for the same question, and adds it to given. It marks an
+// optional task unused instead. If no answer can be assumed or the workflow refuses, it sets p.dependsOn, ending the simulation.
 func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""

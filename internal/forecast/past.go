@@ -57,7 +57,7 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 	return record.err
 }
 
-// advanceTo moves case time to at. It reaches another day by a jump: what fell due while no worker ran took effect when one came back.
+// advanceTo moves case time forward to at. It jumps to another day, so that overdue timers fire at at, as after a worker outage.
 func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 	now := p.caseTime(ctx)
 	switch {

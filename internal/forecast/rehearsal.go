@@ -75,7 +75,8 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 	return p.Holders[0]
 }
 
-// fillForm puts real dates and units into the fields that a stage fills in, and returns the resulting facts.
+// fillForm replaces the checker's symbolic dates and units in form by real ones, stores the form in r.form, and returns the
+// case's facts with totals. A date field of stage gets a day 30 days ahead; one of another stage keeps its earlier value.
 func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.Clone(form)
 	for i, v := range form {
@@ -107,7 +108,7 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 	return &procedure.Amended{Title: facts.Title, Facts: raw}
 }
 
-// takeStep removes and returns the first remaining step for a line of the definition, or nil if the path does not reach it.
+// takeStep removes and returns the path's next step for the definition's step named line, or nil if the path does not reach it.
 func (r *rehearsal) takeStep(line string) *flow.Step {
 	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
 	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
@@ -122,7 +123,7 @@ func (r *rehearsal) takeStep(line string) *flow.Step {
 	return &step
 }
 
-// handleNewEvents chooses the steps of new rounds, raises objections, and ends the child cases that were opened.
+// handleNewEvents follows the path for each new event: it picks a stage's answer, raises an objection or ends a child case.
 func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 	for ; r.read < len(r.timeline.events); r.read++ {
 		switch e := r.timeline.events[r.read]; e.Type {

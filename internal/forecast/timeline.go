@@ -55,7 +55,7 @@ func decodePayload[P any](d *timeline, e procedure.Event) (p P) {
 	return p
 }
 
-// nextStepID counts one more round of a stage or wait for a unit, and returns its id, such as review#2.
+// nextStepID increments a unit's count of rounds in the stage or wait what, and returns the round's id, such as review#2.
 func (d *timeline) nextStepID(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
@@ -136,7 +136,7 @@ func (d *timeline) openDueDays() map[string]string {
 	return days
 }
 
-// matchTaskID returns this timeline's id for a task of another timeline.
+// matchTaskID returns this timeline's id for the task that has id in other, or "" if there is no such task.
 func (d *timeline) matchTaskID(other *timeline, id string) string {
 	if there := other.tasks[id]; there != nil {
 		for _, s := range d.spans {

@@ -97,7 +97,8 @@ func (p *simulation) signalChannel(ctx workflow.Context, name string) workflow.C
 	return p.signals[name]
 }
 
-// simulateActivity returns an activity's recorded result or, beyond the event log, a successful one. Others return their zero value.
+// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. Record adds its
+// events to the timeline, Plan calls the real planner, and an activity that is not listed returns nil.
 func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":
@@ -161,7 +162,7 @@ func (p *simulation) openChild(key string) procedure.Child {
 	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
 }
 
-// nextCount returns the next recorded count, or else one that fills all seats.
+// nextCount returns the election's next count from the event log, or else notes an assumption and returns a valid, final count.
 func (p *simulation) nextCount(o count.Opening) count.Judged {
 	earlier := p.timeline.counts
 	if c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
@@ -171,6 +172,7 @@ func (p *simulation) nextCount(o count.Opening) count.Judged {
 	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
 }
 
+// noteAssumption adds text to the assumptions that the forecast shows, unless it is empty or already listed.
 func (p *simulation) noteAssumption(text string) {
 	if text != "" && !slices.Contains(p.supposed, text) {
 		p.supposed = append(p.supposed, text)

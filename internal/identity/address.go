@@ -125,8 +125,8 @@ func ReadAddresses(texts []string) []Address {
 	return all
 }
 
-// commonPrefix returns the prefix that all estates share, cut after the last word for a place or street. A single estate is its
-// own prefix, even if some homes have none.
+// commonPrefix returns the prefix that all names of housing estates share, cut after the last character such as 区 or 路. If
+// there is only one name besides "", it returns that name.
 func commonPrefix(estates map[string]bool) string {
 	first, none := "", estates[""]
 	names := 0

@@ -35,7 +35,7 @@ func splitEntries(cell string) []string {
 	return Parts(strings.ReplaceAll(strings.Map(halfWidth, cell), "/", ";"))
 }
 
-// halfWidth writes the marks between entries in half width, and leaves everything else as it is.
+// toHalfWidthSeparator converts a full-width separator (；，｜＼／＆＋) to ASCII, and returns any other rune unchanged.
 func halfWidth(r rune) rune {
 	if strings.ContainsRune("；，｜＼／＆＋", r) {
 		return r - '！' + '!'
@@ -43,7 +43,7 @@ func halfWidth(r rune) rune {
 	return r
 }
 
-// ReadNumbers parses a cell with the document numbers of one or more people. An empty entry is the zero Number.
+// ReadNumbers parses a cell of identity document numbers; an empty entry among several is the zero Number. why is the error.
 func ReadNumbers(cell string) (numbers []Number, why string) {
 	if !hasDigits(cell, oldPlaces) && hasDate(cell) {
 		return nil, dateNotNumber // a slash within a day parts no numbers
@@ -84,7 +84,7 @@ func readSpacedNumbers(words []string) ([]Number, string) {
 	return numbers, ""
 }
 
-// haveSameShape reports whether each word is a number by itself, like the others: 990101********0105 990101********0205.
+// haveSameShape reports whether the words look like separate numbers: all have one length, at least 8, and the same masking.
 func haveSameShape(words []string) bool {
 	shape := func(word string) string {
 		word = compactNumber(word)
@@ -130,8 +130,8 @@ func ReadNames(cell string, known int) (names, more []string) {
 	return names, more
 }
 
-// splitIntoNames cuts names where between matches, so that there are n of them, none a single character. It returns nil unless there is exactly
-// one way.
+// splitIntoNames splits names at matches of between into n names of two or more characters. It returns nil unless exactly one
+// such split exists.
 func splitIntoNames(names []string, between *regexp.Regexp, n int) []string {
 	const most = 16 // words; nobody sees through more
 	var words []string

@@ -83,7 +83,7 @@ func itemStem(item string) string {
 // minStem is the fewest characters that distinguish a name.
 const minStem = 2
 
-// stripEndings folds a name and removes generic endings, as long as something distinctive remains.
+// stripEndings applies FoldName to name and repeatedly removes the given endings, as long as minStem characters remain.
 func stripEndings(name string, endings []string) string {
 	folded := FoldName(name)
 	for _, ending := range endings {
@@ -94,8 +94,7 @@ func stripEndings(name string, endings []string) string {
 	return folded
 }
 
-// namesOverlap reports whether two names are equal and not empty, or one contains the other and that has at least minStem
-// characters.
+// namesOverlap reports whether two names are equal and not empty, or the longer contains a shorter of at least minStem characters.
 func namesOverlap(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a

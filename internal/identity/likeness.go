@@ -36,18 +36,18 @@ var (
 	estateEnding = regexp.MustCompile(`(园|苑|庭|府|湾|城|村|里|坊|居|阁|院|区|期|厦|巷|弄|街|路|组团|地块|公寓|广场|山庄)$`)
 )
 
-// nameWithoutDemoPrefix returns a name without the prefix of the demonstration and without a remark.
+// nameWithoutDemoPrefix returns text after FoldName, without a trailing remark in brackets and without the demo prefix 示例.
 func nameWithoutDemoPrefix(text string) string {
 	name, _ := SplitRemark(text)
 	return strings.TrimPrefix(FoldName(name), strings.TrimSuffix(demoPrefix, "-"))
 }
 
-// IsDescription reports whether a text in a column of names has words that describe something: 长期无人, 装修中.
+// IsDescription reports whether a name cell holds a note such as 长期无人 or 装修中, and not a person's or organisation's name.
 func IsDescription(text string) bool {
 	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(nameWithoutDemoPrefix(text))
 }
 
-// LooksLikeName reports whether a text has the form of a Han name: a surname and one or two more characters.
+// LooksLikeName reports whether a text has the form of a Han name: two to four characters that begin with a known surname.
 func LooksLikeName(text string) bool {
 	name := nameWithoutDemoPrefix(text)
 	first, size := utf8.DecodeRuneInString(name)
@@ -66,8 +66,8 @@ func LooksLikeName(text string) bool {
 	return strings.ContainsRune(surnames, first) && !IsDescription(text)
 }
 
-// MayBeName reports whether a text can be taken for a name without asking: a Han name, a name in another script or of several parts, or that
-// of a body. False does not mean that it is none.
+// MayBeName reports whether a text can be accepted as a name without asking the user: a Han name, a name in another script or
+// of several parts, or an organisation's name. If the result is false, the text may still be a name.
 func MayBeName(text string) bool {
 	if LooksLikeName(text) {
 		return true

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
-// HasMistypedNumber reports whether a cell has a person's complete number whose check digit is wrong. That of a company tells no age, and
-// matters only beside a namesake: see compareMistyped.
+// HasMistypedNumber reports whether a cell has a person's complete identity number with a wrong check digit. It ignores credit
+// codes, which give no age and matter only between rows with the same name: see compareMistyped.
 func HasMistypedNumber(cell string) bool {
 	if !hasDigits(cell, places/2) || len(cell) == places && (strings.Contains(cell, "*") || isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]) {
 		return false
@@ -40,8 +40,8 @@ func hasValidCreditCheck(number string) bool {
 	return (sum+strings.IndexByte(creditDigits, number[places-1]))%31 == 0
 }
 
-// compareMistyped asks whether namesakes are one person if their numbers differ in at most two places and one has a wrong check digit.
-// It joins those who are.
+// compareMistyped asks c.same about mentions of one name whose numbers differ in at most two digits, one with a wrong check
+// digit, and joins the confirmed pairs. It does nothing if there are more than 200 mentions.
 func (c *comparison) compareMistyped(mentions []int) {
 	const most = 200 // namesakes; more are no list of real people, and their pairs would take too long
 	if len(mentions) > most {

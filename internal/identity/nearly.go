@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// compareSimilarNames asks about people with similar names, such as 王芳 and 王芳（女）, whose visible digits agree. In a district many
-// people share a masked number, so the names must be similar too.
+// compareSimilarNames groups people by the last four digits of their identity numbers, and runs askSimilarNames on each group.
+// In a district many people share a masked number, so the names must be similar too, such as 王芳 and 王芳（女）.
 func (c *comparison) compareSimilarNames() {
 	ends := map[string][]int{} // by the last places, which every way of masking shows
 	var order []string
@@ -30,7 +30,7 @@ func (c *comparison) compareSimilarNames() {
 // lastPlaces is the bit mask of the four places after the date of birth.
 const lastPlaces = uint64(1<<places - 1<<bornTo)
 
-// askSimilarNames asks about similar names among people whose numbers end alike, and joins those who are one person.
+// askSimilarNames asks c.same about mentions with similar names and agreeing numbers, not both complete, and joins those confirmed.
 func (c *comparison) askSimilarNames(people []int) {
 	const most = 5 // people indexed under one form; with more, the user has to check the list
 	written := map[string][]int{}

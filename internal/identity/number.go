@@ -128,7 +128,7 @@ func readCard(row string) (Number, string) {
 	return n, ""
 }
 
-// readOldCard reads an identity number of 15 digits. The check digit is left unknown: a copy that has one may have it wrong.
+// readOldCard parses a 15-digit identity number, or says why it is invalid. The check digit stays unknown, as copies may err in it.
 func readOldCard(row string) (Number, string) {
 	full := row[:bornFrom] + "19" + row[bornFrom:]
 	born := parseBirthDate(full[bornFrom:bornTo])
@@ -138,8 +138,8 @@ func readOldCard(row string) (Number, string) {
 	return Number{text: full + "*", full: full + checkDigit(full), shown: maskBirthDate(full + "*"), born: born, card: true}, ""
 }
 
-// readMasked reads an identity number of which some places are hidden. Unless it has exactly 18 places, nobody knows how many are
-// hidden: the first and the last ones count.
+// readMasked parses an identity number with * for hidden digits, or says why it is invalid. If row is not 18 characters long,
+// its leading and trailing digits are aligned with the two ends of an 18-digit number.
 func readMasked(row string) (Number, string) {
 	first, last := row[:strings.Index(row, "*")], row[strings.LastIndex(row, "*")+1:]
 	switch {

@@ -58,7 +58,7 @@ func Compare(mentions []Mention, same func(Doubt) bool) []int {
 type comparison struct {
 	mentions []Mention
 	same     func(Doubt) bool
-	first    []int // towards the first mention of the same person
+	first    []int // for each mention, its parent in the union-find forest
 }
 
 // find returns the first mention of the person whom mention i names (union-find).
@@ -76,14 +76,14 @@ func (c *comparison) join(i, j int) {
 	c.first[max(i, j)] = min(i, j)
 }
 
-// person is one of those who have the same name.
+// person is one distinct person among the mentions of a name.
 type person struct {
 	number Number
-	at     int // mention
+	at     int // the index of the person's mention
 }
 
-// compareNumbers groups the mentions of one name by their numbers. It takes the most complete numbers first, and compares the
-// masked ones with them.
+// compareNumbers joins those mentions of one name whose numbers match, starting with the most complete numbers. A mention
+// without a number is joined with the only person of that name in its Circle.
 func (c *comparison) compareNumbers(mentions []int) {
 	written := map[string][]int{} // by number
 	circles := map[string][]int{}
@@ -141,8 +141,7 @@ func (c *comparison) compareNumbers(mentions []int) {
 	}
 }
 
-// dropContradicted removes the people whose complete number has another digest than known. One with that digest is returned
-// alone.
+// dropContradicted returns the person whose number has the digest known, or else those without a digest; all if known is empty.
 func (c *comparison) dropContradicted(people []person, known string) []person {
 	if known == "" {
 		return people
@@ -159,8 +158,7 @@ func (c *comparison) dropContradicted(people []person, known string) []person {
 	return open
 }
 
-// joinMatching joins mention i with the first of people who is the same person, asking if in doubt. It reports whether it found
-// one.
+// joinMatching joins mention i with the first of people who is the same person, and reports success. In doubt it asks c.same.
 func (c *comparison) joinMatching(i int, people []person) bool {
 	m := c.mentions[i]
 	for _, p := range people {
@@ -205,7 +203,7 @@ func (n Number) knownPlaces() uint64 {
 	return places
 }
 
-// isCertainMatch reports whether two agreeing numbers share as many known places as a masked number shows.
+// isCertainMatch reports whether n and p's number, which must not contradict each other, both show openDigits common positions.
 func (p person) isCertainMatch(n Number) bool {
 	return bits.OnesCount64(p.number.knownPlaces()&n.knownPlaces()) >= openDigits
 }
@@ -236,7 +234,7 @@ func (x numberIndex) add(p person) {
 	}
 }
 
-// findMatching returns those whose numbers do not contradict n, in the order of their mentions.
+// findMatching returns the people whose numbers have n's length and agree with n in all known digits, in order of mention.
 func (x numberIndex) findMatching(n Number) []person {
 	var found []person
 	own := shape{len(n.text), n.knownPlaces()}

@@ -16,7 +16,7 @@ type Place struct {
 }
 
 // Key returns a normalized key that is equal for the same home, however it is written: 1, 1, 1, 101 and 1号楼, 1单元,
-// 一层, 0101室. It excludes Floor: see Level.
+// 一层, 0101室. Floor counts only to complete a room number below 100: room 2 on floor 3 is 302.
 func (p Place) Key() string {
 	building, stair, room := p.parts()
 	return strings.Join(slices.Concat(building, stair, room), " ")
@@ -28,7 +28,7 @@ func (p Place) KeyWithoutStair() string {
 	return strings.Join(slices.Concat(building, room), " ")
 }
 
-// parts returns the words of building, stair and room, without what the room repeats of the other two.
+// parts returns the addressWords of building, stair and room. The room loses a repeated building or stair; 2 on floor 3 is 302.
 func (p Place) parts() (building, stair, room []string) {
 	building, stair, room = addressWords(p.Building), addressWords(p.Stair), addressWords(p.Room)
 	before := slices.Concat(building, stair)
@@ -73,8 +73,8 @@ type Shorter struct {
 	Room     string // those of the room: 东 of 东101, or 2 of 2-201
 }
 
-// Shorter returns the alternative keys of a home whose address has extra words. Only a person can tell whether they
-// are significant: 商铺101 may be another home than 101.
+// Shorter returns the keys that the home would have without words that may be redundant, such as an estate's name. Only a
+// user can tell whether those words matter: 商铺101 may be another home than 101.
 func (p Place) Shorter() []Shorter {
 	if isDigits(p.Building) && isDigits(p.Room) {
 		return nil

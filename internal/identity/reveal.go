@@ -81,6 +81,7 @@ func hasDigits(text string, n int) bool {
 	return n <= 0
 }
 
+// longestDigitRun returns the most digits that follow each other in a text, ignoring single separators between them.
 func longestDigitRun(text string) int {
 	most := 0
 	for _, row := range digitGroups.FindAllString(text, -1) {

@@ -64,6 +64,7 @@ type state struct {
 	lastLogged   time.Time
 }
 
+// isFailing reports whether at least failingRuns runs in a row have failed, over at least failingFor.
 func (s *state) isFailing() bool {
 	return s.failures >= failingRuns && s.lastFailure.Sub(s.firstFailure) >= failingFor
 }
@@ -97,7 +98,7 @@ func (r *Runner) forget(s *state) {
 	r.started = slices.DeleteFunc(r.started, func(other *state) bool { return other == s })
 }
 
-// runOnce runs a job and records the result. A run that is cut short by stopping is not a failure.
+// runOnce runs a job, and counts and logs a failure or panic. A success, or a run cut short by stopping, resets the count.
 func (r *Runner) runOnce(ctx context.Context, s *state) {
 	r.mu.Lock()
 	s.runningSince = r.Now()

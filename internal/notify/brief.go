@@ -24,7 +24,7 @@ type Brief struct {
 	Variables map[string]string
 }
 
-// Brief returns the parcel as an SMS for an outside provider.
+// Brief returns the approved SMS template for the parcel's kind, with its variables. The parcel's own text is not used.
 func (p Parcel) Brief() Brief {
 	number := truncate(cmp.Or(p.Case, "无"), maxVariable)
 	switch p.Kind {

@@ -25,9 +25,8 @@ const (
 	Feishu   Form = "feishu"   // 飞书
 )
 
-// PerMinute returns a robot's rate limit in messages per minute, or 0 if there is none. 钉钉 accepts 20 and blocks
-// for ten minutes after one more; 企业微信 accepts 20; two are left for other senders to the same robot. 飞书 accepts 100,
-// more than anybody can read.
+// PerMinute returns how many messages a minute we send to one robot: 18, or 0 (no limit) for Plain. 钉钉 and 企业微信 accept 20, and
+// 钉钉 blocks for ten minutes beyond that; two are left for other senders. 飞书 accepts 100, more than anybody can read.
 func (f Form) PerMinute() int {
 	if f == Plain {
 		return 0
@@ -52,8 +51,8 @@ type Choice struct {
 	Form     Form      `json:"form,omitempty"`
 	Secret   string    `json:"secret,omitempty"` // with which the webhook's messages are signed
 	Quiet    bool      `json:"quiet"`
-	From     string    `json:"from"` // 21:00, case time: when it becomes quiet
-	To       string    `json:"to"`   // 08:00
+	From     string    `json:"from"` // the start of the quiet hours in case time, such as 21:00
+	To       string    `json:"to"`   // the end of the quiet hours, such as 08:00
 	Digest   bool      `json:"digest"`
 	// Follow adds the channels that the district has set for each kind of message. Preferences of earlier releases lack it.
 	Follow bool `json:"follow,omitempty"`
@@ -105,8 +104,8 @@ func (c Choice) EarliestSendTime(m Message, ch Channel, now time.Time) time.Time
 	return end
 }
 
-// ignoresQuietHours is true for a message about an emergency, for one to a person without an account, and for an urgent kind, except as an
-// SMS that the user has not asked for: most periods end at midnight.
+// ignoresQuietHours reports whether m is sent on ch even in quiet hours: it is about an emergency, is of the kind ToExternal, or is
+// urgent. An urgent SMS still waits unless the user has chosen SMS, because most periods end at midnight.
 func (c Choice) ignoresQuietHours(m Message, ch Channel) bool {
 	return m.Emergency || m.Kind == ToExternal || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
 }

@@ -50,12 +50,12 @@ func (s CaseState) stageIndex(stage string) int {
 	return slices.IndexFunc(s.Procedure.Stages, func(other procedure.Stage) bool { return other.Name == stage })
 }
 
-// inRound reports whether a task is one of those that a round of a stage has opened.
+// inRound reports whether t belongs to the given round of a stage, and is not a task that somebody added to it.
 func inRound(t record.Task, stage string, round int) bool {
 	return t.Stage == stage && t.Round == round && t.Added == ""
 }
 
-// passedBefore reports whether the case has passed a review in a round before the given one.
+// passedBefore reports whether the case has passed the review at this stage in a round before the given one.
 func (s CaseState) passedBefore(stage string, round int) bool {
 	for earlier := 1; earlier < round; earlier++ {
 		last, found := s.lastAnswered(func(t record.Task) bool { return inRound(t, stage, earlier) })
@@ -91,7 +91,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	return false
 }
 
-// followsAnAnswer reports whether some answer leads to a stage. One that only a complaint opens is no step on the way to the decision.
+// followsAnAnswer reports whether any answer in the procedure leads to the named stage. It is false if only a complaint opens it.
 func (s CaseState) followsAnAnswer(name string) bool {
 	leads := func(o procedure.Option) bool { return slices.Contains(o.Then, name) }
 	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
@@ -162,7 +162,7 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	return s.toApplicantAndObjectors(m), nil
 }
 
-// reportEnd returns the messages to the objectors of a case that closes. The applicant gets the message Closed.
+// reportEndToObjectors returns the messages to the objectors of a case that closes. The applicant gets the message Closed.
 func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	var p procedure.Closed
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -182,7 +182,8 @@ func (s CaseState) resultText() string {
 	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
 }
 
-// lastActors returns the user whose action caused an event. For an event of the engine it is the author of that day's last answer.
+// lastActors returns the login of the user who caused e, for Message.Except: at most one. For an event of the engine it is the
+// author of that day's last answer. It returns nil if there is no such answer, or another part of the system acted.
 func (s CaseState) lastActors(e procedure.Event) []string {
 	if !e.Actor.IsSystem() {
 		return []string{e.Actor.User}

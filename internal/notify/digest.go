@@ -60,7 +60,7 @@ func (m DigestInput) Audience() (list []Message) {
 	return list
 }
 
-// DailySource returns the source of the daily digests of a day.
+// DailySource returns the Message.Source, the key that prevents duplicates, of the daily digests of a day.
 func DailySource(day calendar.Date) string { return "daily." + day.String() }
 
 func (m DigestInput) today() calendar.Date { return calendar.DateOf(m.Now) }
@@ -84,7 +84,7 @@ type digest struct {
 	lines []Line
 }
 
-// add appends a line to a person's digest. unit is that of the digest's address, if this is its first line.
+// add appends l to the digest of p, noting whom p represents. If p has no digest yet, add creates one addressed to p in unit.
 func (all digests) add(p Person, unit string, l Line) {
 	if all[p.User] == nil {
 		all[p.User] = &digest{to: procedure.Holder{Unit: unit, User: p.User, UserName: p.Name}}
@@ -104,7 +104,7 @@ func (all digests) messages(k Kind, source string, at time.Time) (list []Message
 	return list
 }
 
-// digestPage returns where a digest leads: to the desk for one's own tasks, and otherwise to the page that shows its lines.
+// digestPage returns the console path that a digest links to: the desk for one's own tasks, else the page that shows its lines.
 func (m Message) digestPage() string {
 	cases := m.ListedCases()
 	overdue := func(l Line) bool { return l.Urgency == Overdue }
@@ -149,7 +149,8 @@ func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// dailyDigests returns a digest for each person who has something due or late, unless all of that has its own reminder today.
+// dailyDigests returns a digest for each person who has something due or late, or an early reminder that was kept for the digest.
+// It skips items with an obstacle and lapsing ones, and persons all of whose items have their own reminder today.
 func (m DigestInput) dailyDigests() []Message {
 	all := digests{}
 	needed := map[string]bool{} // by user
@@ -181,8 +182,8 @@ func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
-// weeklyDigests returns a digest for each superior of somebody who is late, for each applicant whose case has been late since an earlier week,
-// and for the officers of incidents that have lasted as long. It leaves out what is reported to a person (上报) today or was this week.
+// weeklyDigests returns digests of late items for their superiors and waitingApplicants, and of incidents from before this week for
+// their officers. It skips deadlines at most one working day past, and tasks escalated (上报) to the recipient this week.
 func (m DigestInput) weeklyDigests() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
@@ -230,7 +231,7 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	return slices.DeleteFunc(operators, holds)
 }
 
-// waitingApplicants returns the applicant and the deputies, if the applicant waits for a task that was already late before this week.
+// waitingApplicants returns the case's applicant and his deputies if i is another's task that was late before this week, else nil.
 func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	c := m.Cases[i.Case]
 	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || m.Calendar.WorkdaysBetween(i.Day, m.Monday().AddDays(-1)) < 1 {
@@ -239,8 +240,8 @@ func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	return m.People(m.toFiler(i))
 }
 
-// delayMessages returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or
-// superior hears of it as such.
+// delayMessages returns one message to the applicant for each step with late tasks, naming all their holders. It skips tasks whose
+// holder or superior is the applicant, who is notified in that role.
 func (m DigestInput) delayMessages() (list []Message) {
 	places := map[string]int{}
 	for _, i := range m.Items {

@@ -16,7 +16,7 @@ var notifiedEvents = map[procedure.EventType]bool{
 	procedure.TaskUrged: true, procedure.CaseCopied: true, procedure.CaseClosed: true,
 }
 
-// CausesMessage reports whether an event type causes a message.
+// CausesMessage reports whether MessageOf handles events of this type. Other types may still cause messages: see MayBeNews.
 func CausesMessage(t procedure.EventType) bool { return notifiedEvents[t] }
 
 var rungKinds = map[procedure.Rung]Kind{
@@ -90,12 +90,12 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 	return m, nil
 }
 
-// newMessage returns what all messages about an event have in common.
+// newMessage returns a message with the source, time and case of an event. The caller sets its kind and recipient.
 func newMessage(e procedure.Event, c record.Case) Message {
 	return Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
 }
 
-// applicantOf returns who has filed a case: a person, or the post for which a schedule did.
+// applicantOf returns the person who filed a case or, if a schedule filed it, the post on whose behalf it did.
 func applicantOf(c record.Case) procedure.Holder {
 	if c.Initiator == "" {
 		return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: c.InitiatorRole}
@@ -103,7 +103,7 @@ func applicantOf(c record.Case) procedure.Holder {
 	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
-// HandoverMessage returns the message to a person who has got an open task with its post. source identifies the handover.
+// HandoverMessage tells user (a login) that the open task t came to him with a post. from names the sender, source the handover.
 func HandoverMessage(source string, t record.Task, user, from string, at time.Time) Message {
 	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: t.CaseTitle, Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
 		Subject: t.Subject, Day: formatDeadline(t), From: from, To: t.Holder}
@@ -111,7 +111,7 @@ func HandoverMessage(source string, t record.Task, user, from string, at time.Ti
 	return m
 }
 
-// MarkOptional adds a remark to the message about a new task that the task is optional, if its stage may be.
+// MarkOptional sets the message's remark to "do this only when needed" if stage.MayBeOptional() is true.
 func (m *Message) MarkOptional(stage procedure.Stage) {
 	if stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
@@ -126,7 +126,7 @@ func formatDeadline(t record.Task) string {
 	return t.Day + t.Due.In(calendar.Zone).Format(" 15:04")
 }
 
-// copyRemark returns why the procedure sends a copy. What a person wrote is only pointed to: messages leave the platform.
+// copyRemark returns the remark for a copy: the system's reason or, as messages leave the platform, only a hint that a user left a note.
 func copyRemark(e procedure.Event, p procedure.Copied) string {
 	switch {
 	case e.Actor.User == "":

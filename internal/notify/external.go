@@ -16,7 +16,7 @@ type External struct {
 	Ref     json.RawMessage `json:"ref"`
 }
 
-// ExternalDelivery returns the delivery of a message of the kind ToExternal.
+// ExternalDelivery returns a queued delivery, due at once and still without an id, for a message of the kind ToExternal.
 func ExternalDelivery(m Message, t Tick) Delivery {
 	return Delivery{Channel: m.External.Channel, Kind: m.Kind, At: m.At, State: Queued, Held: t.Case, Message: m}
 }
@@ -32,5 +32,5 @@ func (send SenderFunc) Send(ctx context.Context, parcels []Parcel) (errs []error
 	return errs
 }
 
-// Station returns "": all parcels form one group.
+// Station implements Sender. It returns the same destination key, "", for all parcels, so that they are sent as one group.
 func (SenderFunc) Station(Parcel) string { return "" }

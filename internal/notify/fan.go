@@ -13,8 +13,8 @@ import (
 // Tick holds the current times and the configured channels for one run of the sender.
 type Tick struct {
 	Engine   time.Time // engine time: attempts, backoff
-	Case     time.Time // quiet hours, digests, what screens show
-	Channels []Channel // that are set up
+	Case     time.Time // case time: for quiet hours, digests and screens
+	Channels []Channel // the external channels that are configured
 }
 
 // IsConfigured reports whether a channel is configured.
@@ -56,8 +56,8 @@ const Standby = "别的渠道没有送到才发"
 // standbyDelay leaves time for some retries, and for 钉钉 to report a message that it has dropped.
 const standbyDelay = 3 * time.Minute
 
-// FanOut returns the deliveries of a message to one user: in-app, one for each external channel, and for a case an SMS on standby. An
-// outdated reminder has none.
+// FanOut returns the deliveries of m, rendered as l, to p: in-app, one for each of c.ChannelsFor(r), and a Standby SMS if m names a
+// case and r has SMS as fallback. A message kept for the digest gets only the in-app delivery, and an outdated one gets none.
 func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.IsOutdated(t.Case) {
 		return nil

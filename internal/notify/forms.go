@@ -36,7 +36,7 @@ var markupEscaper = strings.NewReplacer(
 // maxMarkdown is in characters: 企业微信 takes 4096 bytes.
 const maxMarkdown = 1000
 
-// Markdown renders the letter as Markdown for a chat robot.
+// Markdown renders the letter for a chat robot, with markup escaped, the text cut to maxMarkdown, and link unless it is empty.
 func (l Letter) Markdown(link string) string {
 	text := "**" + markupEscaper.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markupEscaper.Replace(truncate(l.Text, maxMarkdown)), "\n", "\n\n")
 	if link != "" {
@@ -54,7 +54,7 @@ func (l Letter) Chat(link string) string {
 	return text + "\n"
 }
 
-// Short renders the letter as an SMS.
+// Short returns the letter's text for an SMS: on one line, without the subject, and cut to 300 characters.
 func (l Letter) Short() string {
 	return truncate(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
 }

@@ -100,7 +100,7 @@ func (m Message) Obsolete(ended map[string]bool) bool {
 	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0
 }
 
-// Without returns a message whose lines leave out the tasks and incidents that have ended.
+// Without returns a copy of m whose lines omit the tasks and incidents whose ids are in ended. Lines left without a holder are dropped.
 func (m Message) Without(ended map[string]bool) Message {
 	var lines []Line
 	for _, l := range m.Lines {
@@ -185,7 +185,7 @@ func (l Line) sentence(k Kind) string {
 	return text
 }
 
-// fillLines sets Items, More and Remark from the lines of a message.
+// fillLines adds an entry to f.Items for each line of m, and sets More, Remark and, for a weekly digest about cases, Subject.
 func (f *Fields) fillLines(m Message) {
 	for _, l := range m.Lines {
 		f.Items = append(f.Items, Fields{

@@ -58,8 +58,8 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	return nil, nil
 }
 
-// toApplicant addresses a message to the applicant. It returns none for a resident or a service account, who have their own channels,
-// and for the applicant's own act.
+// toApplicant returns a copy of m addressed to the applicant. It returns nil if the applicant is in m.Except, or is a resident or
+// a service account, who have their own channels.
 func toApplicant(m Message, c record.Case) []Message {
 	if c.InitiatorRole == procedure.Resident || c.InitiatorRole == procedure.Service {
 		return nil
@@ -121,7 +121,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 }
 
 // reportClock returns the message to the applicant that a period was extended or paused. There is none for a pause that waits for the
-// applicant, a pause that a definition makes by itself, or a day that moves because new holidays were loaded.
+// applicant, an automatic pause, or a day that moves because new holidays were loaded. An extended voting window gives VoteNews.
 func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	var p procedure.Clocked
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -154,7 +154,7 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 // maxNames is how many of several holders a message names.
 const maxNames = 3
 
-// listNames joins the first names of a list, and counts them all if some are left out.
+// listNames joins up to maxNames names with 、. If there are more, it appends their total number: 甲、乙、丙等 5 家.
 func listNames(names []string) string {
 	if len(names) <= maxNames {
 		return strings.Join(names, "、")

@@ -113,7 +113,7 @@ var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook:
 // Title returns the display name of the channel.
 func (c Channel) Title() string { return channelTitles[c] }
 
-// Titles lists the display names of some channels.
+// Titles returns the display names of the channels, joined with 、.
 func Titles(channels []Channel) string {
 	titles := make([]string, len(channels))
 	for i, c := range channels {
@@ -147,7 +147,7 @@ type Message struct {
 	Kind      Kind                `json:"kind"`
 	At        time.Time           `json:"at"` // case time
 	Case      string              `json:"case"`
-	Title     string              `json:"title"` // of the case
+	Title     string              `json:"title"` // the case's title
 	Procedure procedure.Kind      `json:"procedure"`
 	Emergency bool                `json:"emergency,omitempty"` // it is about a task in a resident's urgent report
 	Seq       int64               `json:"seq,omitempty"`

@@ -22,8 +22,8 @@ type Route struct {
 	SMS       SMSRule `json:"sms" enum:"never,fallback,always"`
 }
 
-// DefaultRoute returns the built-in route of a kind: the free channels for everything, and SMS for a missed deadline, or as the fallback for
-// what asks for an action.
+// DefaultRoute returns the built-in route of a kind. Workplace app and mail are always on. SMS is sent always for red cards and
+// escalations, never for early reminders and most kinds that only inform, and as the fallback for the rest.
 func DefaultRoute(k Kind) Route {
 	r := Route{Workplace: true, Mail: true, SMS: SMSFallback}
 	switch k {
@@ -49,7 +49,7 @@ func (p Plan) Route(k Kind) Route {
 // Plans holds the plans of all areas, by path.
 type Plans map[string]Plan
 
-// At returns the plan of the nearest area that contains a path.
+// At returns the plan of the nearest area at or above a path in the unit tree, or nil, which means the default routes.
 func (all Plans) At(path string) Plan {
 	nearest := ""
 	for area := range all {
@@ -60,8 +60,8 @@ func (all Plans) At(path string) Plan {
 	return all[nearest]
 }
 
-// ChannelsFor returns the external channels of a message to a user, in the order of ExternalChannels. A route adds only configured channels
-// for which the user has an address. The choice must have its addresses filled in: see WithContact.
+// ChannelsFor returns the external channels for which the user has an address (see WithContact), and that he chose or, if c.Follow,
+// that r names and ready lists as configured. They are in the order of ExternalChannels. With c.Lost, chosen ones need no address.
 func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	var ways []Channel
 	for _, ch := range ExternalChannels() {
@@ -75,7 +75,7 @@ func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	return ways
 }
 
-// isReachableBy reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
+// isReachableBy returns false only for the workplace app, if it refused the last message to the user. It checks no address.
 func (c Choice) isReachableBy(ch Channel) bool { return ch != Workplace || !c.Unknown }
 
 // UnknownAccount returns the Chinese message that the workplace app does not know the user's account.
@@ -83,7 +83,7 @@ func (c Choice) UnknownAccount() string {
 	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
 }
 
-// UnreachableReason returns in Chinese why a user learns of a new task only in the console, or "" if an external channel works.
+// UnreachableReason returns in Chinese why no external channel tells the user of new tasks, or "". ready lists the configured channels.
 func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
 	ways := c.ChannelsFor(route, ready)

@@ -19,7 +19,7 @@ const (
 // ForResident reports whether messages of the kind go to a resident.
 func (k Kind) ForResident() bool { return k == Received || k == Progress }
 
-// PerDay returns how many messages of a resident's kind one number gets in a day. Anybody can type a stranger's number into the public form.
+// PerDay returns the most SMS of this kind that one phone number gets a day, because anybody can enter a stranger's number.
 func (k Kind) PerDay() int {
 	if k == Received {
 		return 3
@@ -70,8 +70,8 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 	return m, m.Remark != "", nil
 }
 
-// ResidentDelivery returns the text message of a resident's message, which waits through the usual quiet hours. It holds no phone number:
-// that is read from the case when it is sent. sent counts today's earlier messages of the kind to the number.
+// ResidentDelivery returns the SMS delivery of m, held through the default quiet hours; the phone number is read from the case at
+// sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the delivery's state is Dropped.
 func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
 	d := Delivery{

@@ -24,7 +24,8 @@ func (d Delivery) History() retry.History {
 	return h
 }
 
-// Settle returns the next state of a delivery after an attempt. at is the case time of the outcome.
+// Settle returns a delivery's state after the attempt o, at the case time at: Sent, Queued for a retry outside quiet hours, or Failed
+// (Dropped for ToExternal). The reason of a failure that affects all recipients gets the prefix channelFault.
 func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 	r := Result{ID: d.ID, State: Sent, Attempts: d.Attempts, Next: o.At, Held: d.Held, At: at}
 	if o.Err == nil {

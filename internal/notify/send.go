@@ -15,8 +15,8 @@ type Parcel struct {
 	Case   string
 	Task   string    // id; may be empty
 	At     time.Time // case time
-	Link   string    // to the case; empty: none
-	Result string    // of a message to a resident: 已办结
+	Link   string    // the URL of the case; may be empty
+	Result string    // the result that an SMS tells a resident, such as 已办结
 	Choice Choice    // with the recipient's addresses
 	// External is set instead of the letter, the person and the addresses in a parcel of the kind ToExternal.
 	External *External

@@ -23,7 +23,7 @@ var webAddress = regexp.MustCompile(`(?i)[a-z][a-z0-9+]*[:：]//[!-(*-~]*` +
 	`|\d{1,3}(?:[.。]\d{1,3}){3}` + addressTail +
 	`|(?:[a-z0-9-]+(?:[.。][a-z0-9-]+)*(?:。[a-z]{2,}|\.` + topLevelDomain + `)|(?:\.` + topLevelDomain + `)+)` + addressTail)
 
-// cleanForSMS returns a user's text without signature brackets and web addresses.
+// cleanForSMS replaces web addresses by （网址略） and signature brackets by （）, drops invisible characters and narrows wide letters.
 func cleanForSMS(text string) string {
 	text = strings.Map(func(r rune) rune {
 		switch {

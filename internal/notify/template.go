@@ -225,7 +225,7 @@ var errorTranslations = []struct {
 	{regexp.MustCompile(`error calling (\w+)`), "「$1」不能用在这里"},
 }
 
-// translateError returns a template error in Chinese. Rare errors get a general text, because their own names our code.
+// translateError returns a template error in Chinese. Unknown errors get a general text, because the original would expose our code.
 func translateError(err error) string {
 	for _, r := range errorTranslations {
 		if found := r.english.FindStringSubmatchIndex(err.Error()); found != nil {

@@ -91,7 +91,7 @@ func (e Entry) describeConflict(now time.Time) string {
 	return e.formatConflict(trimFullStop(what), now)
 }
 
-// formatConflict returns the sentence that the entry's author was first to do what.
+// formatConflict returns "<author> has already, at <time>, <what>" in Chinese. what is a verb phrase; the year of now is omitted.
 func (e Entry) formatConflict(what string, now time.Time) string {
 	who := e.ByName
 	if e.By == "" {
@@ -102,6 +102,7 @@ func (e Entry) formatConflict(what string, now time.Time) string {
 
 func trimFullStop(text string) string { return strings.TrimSuffix(text, "。") }
 
+// formatDayAndTime formats t as a Chinese date with the local time of day. It omits the year if that is the year of now.
 func formatDayAndTime(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
 }

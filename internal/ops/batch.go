@@ -59,7 +59,7 @@ type BatchCounts struct {
 	Failed  int `json:"failed"`
 }
 
-// Add counts items of a state.
+// Add adds n to the count of the state s and to the total.
 func (c *BatchCounts) Add(s ItemState, n int) {
 	c.Total += n
 	switch s {

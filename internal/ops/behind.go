@@ -25,8 +25,8 @@ var driftTexts = map[record.Drift]string{record.Behind: "进度比记录旧", re
 // more comparisons would delay the reminders, and make the detector run out of time.
 const sampleTime = 3 * time.Second
 
-// findDrifted returns the open cases whose running workflows differ from their records. suspected widens the sample, because some
-// case is already known to differ.
+// findDrifted compares a sample of the most recently changed open cases with their workflows, and returns those that differ. lastOK is
+// the last successful sweep. The sample grows to mostCompared if suspected is true, or once a case differs.
 func (d Differing) findDrifted(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
 	if d.Compare == nil {
 		return nil, nil
@@ -56,8 +56,8 @@ func (d Differing) findDrifted(ctx context.Context, now, lastOK time.Time, suspe
 	return found, nil
 }
 
-// findUnreadable returns the cases whose workflow task fails because their history cannot be read. The damage may be anywhere in
-// the history, and findDrifted reads only its end.
+// findUnreadable returns the failing cases whose history is damaged anywhere (findDrifted reads only its end). It skips the cases
+// that have a finding in listed, and stops after sampleTime, so the result may be incomplete.
 func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
 	if d.Examine == nil {
 		return nil, nil
@@ -97,7 +97,7 @@ func lastSuccess(runs []Run, kind Kind) time.Time {
 // causeRest is the cause of the incident that holds the differing cases when there are more than maxDiffering.
 const causeRest = "*"
 
-// newSharedFinding returns the one finding for all differing cases that get none of their own.
+// newSharedFinding returns one finding for all the differing cases in numbers. listed counts those with findings of their own.
 func (d Differing) newSharedFinding(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
 	cases, err := loadAffected(ctx, d.Titles, numbers)
 	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
@@ -111,8 +111,8 @@ func (d Differing) newSharedFinding(ctx context.Context, listed int, numbers []s
 // causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
 const causeEngineOnly = "*engine"
 
-// findEngineOnly removes from doubts the cases that the store lacks, and returns a finding for each, since an incident can hold
-// only one of them. Beyond maxDiffering findings, including the listed ones, one more finding counts the rest.
+// extractEngineOnly deletes from doubts (suspected case numbers, with their last change) the cases that the store lacks, and returns a
+// finding for each that still differs. listed counts earlier findings; beyond maxDiffering in all, one finding counts the rest.
 func (d Differing) findEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
 	numbers := sortedKeys(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)

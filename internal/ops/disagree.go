@@ -129,8 +129,8 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	return append(found, f), err
 }
 
-// findOneSided returns the cases that only one side lists as open, with the time of their last change. If there are many and
-// the counts agree, it compares them only in a thorough sweep.
+// findOneSided returns the cases that only the engine or only the store lists as open, with their last change. Unless thorough, it
+// returns none if the store has more than fewOpen, and the engine's surplus equals explained, the surplus due to known incidents.
 func (d Differing) findOneSided(ctx context.Context, explained int64, thorough bool) (map[string]time.Time, error) {
 	doubts := map[string]time.Time{}
 	engine, err := d.Inspector.Open(ctx)
@@ -156,8 +156,8 @@ func (d Differing) findOneSided(ctx context.Context, explained int64, thorough b
 	})
 }
 
-// recheckKnown compares again the cases that already have an incident. explained is how much of the engine's surplus of open cases
-// over the store they account for.
+// recheckKnown compares again up to maxDiffering of the cases in known, which have incidents, and returns the findings that persist.
+// explained is the number of those open only in the engine, minus those open only in the store.
 func (d Differing) recheckKnown(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
 	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest || cause == causeEngineOnly })
 	for _, number := range known[:min(len(known), maxDiffering)] {
@@ -173,8 +173,8 @@ func (d Differing) recheckKnown(ctx context.Context, known []string) (found []Fi
 // fewOpen is the number of open cases up to which every sweep compares them all. Above it, isThoroughDue decides.
 const fewOpen = 2000
 
-// isThoroughDue reports whether a sweep is the first since a quarter past or a quarter to the hour. Reminders come on the hour, and the
-// engine is busy then.
+// isThoroughDue reports whether a full comparison is due, because minute 15 or 45 has passed since the last successful sweep,
+// lastOK. These minutes avoid the full hour, when reminders keep the engine busy.
 func isThoroughDue(now, lastOK time.Time) bool {
 	const every, offset = 30 * time.Minute, 15 * time.Minute
 	return lastOK.Before(now.Add(-offset).Truncate(every).Add(offset))
@@ -199,7 +199,8 @@ const (
 	onlyEngine side = 1
 )
 
-// compareCase returns a finding if the engine and the store differ about a case, and the side that alone has it open.
+// compareCase returns one finding, dated since, if the engine and the store differ about a case whose filing is not pending. The side
+// says which of them alone has the case open; it is agreed if both have, even when their progress differs.
 func (d Differing) compareCase(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {

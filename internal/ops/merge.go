@@ -66,11 +66,13 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 	return changes
 }
 
+// openIncident returns the change that creates an open incident from a finding, with its first history entry.
 func openIncident(kind Kind, f Finding, now time.Time) Change {
 	i := Incident{Kind: kind, State: Open, Version: 1, Opened: now, Seen: now, Times: 1, Count: len(f.Cases), Finding: f}
 	return Change{Incident: i, New: true, Found: true, History: []Entry{{At: now, What: Opened, Text: f.Sentence.Text}}}
 }
 
+// reopenIncident returns the change that opens a resolved incident again with the finding f, and clears its assignee.
 func reopenIncident(i Incident, f Finding, now time.Time) Change {
 	i.State = Open
 	i.Seen = now

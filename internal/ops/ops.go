@@ -38,7 +38,7 @@ const (
 // Values lists the values of the type, for the API.
 func (Kind) Values() []Kind { return Kinds() }
 
-// Kinds lists all kinds in the order of the list.
+// Kinds returns all kinds of incident in display order, the most harmful first.
 func Kinds() []Kind {
 	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}
 }

@@ -90,7 +90,7 @@ func (k Kind) Remedies() []Remedy { return repairsByKind[k] }
 // Label returns the text of the repair's button.
 func (c Remedy) Label() string { return repairSpecs[c].label }
 
-// Next describes the repair's effect.
+// Next returns the Chinese sentence that tells the operator what will happen if he applies the remedy.
 func (c Remedy) Next() string { return repairSpecs[c].next }
 
 // Action returns the case action that the repair performs. ok is false for a technical repair.

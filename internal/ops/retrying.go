@@ -92,7 +92,8 @@ const (
 // callSystem is the activity that people can cancel between two attempts, which no worker sees.
 const callSystem = "CallSystem"
 
-// dropEnded removes the failures whose activities the engine reports as ended. It asks about the stalest ones first.
+// dropEnded removes from faults, and from the store, those whose activities have ended. It asks the engine about at most maxAsked
+// stale or cancellable ones, the oldest first.
 func (d Repeating) dropEnded(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
 	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= staleFailureAge && f.Type != callSystem })
 	slices.SortStableFunc(doubtful, func(a, b record.Fault) int { return a.Last.Compare(b.Last) })
@@ -120,8 +121,7 @@ func (d Repeating) clearIfEnded(ctx context.Context, f record.Fault) (bool, erro
 	return true, d.Faults.ClearFault(ctx, f.Case, f.Run, f.Activity)
 }
 
-// Fingerprint normalizes an error text by removing what identifies a single case or connection, so that errors with
-// one cause group together.
+// Fingerprint shortens an error text and replaces each run of digits with #, so that errors with one cause group together.
 func Fingerprint(text string) string {
 	return digitRuns.ReplaceAllString(string([]rune(shortenError(text))), "#") // the conversion replaces invalid UTF-8
 }

@@ -39,7 +39,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	return found, nil
 }
 
-// describeSilence returns the finding for an item that has lasted some working days.
+// newSilenceFinding returns the finding for an item that is past its expected day. days counts the working days since it began.
 func describeSilence(item awaited.Item, days int, now time.Time) Finding {
 	f := newFinding(item)
 	f.Since = item.Since

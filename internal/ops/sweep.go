@@ -29,8 +29,8 @@ type Sweep struct {
 
 const detectorTimeout = 20 * time.Second
 
-// Run runs every detector once. A failing detector does not stop the others: the failure becomes an incident, and its
-// earlier incidents stay unchanged, because nothing is known about them.
+// Run runs the detectors and stores their findings; it skips the technical ones if the engine is down. A detector's failure
+// becomes an incident and does not stop the others. Its earlier incidents stay unchanged, because nothing is known about them.
 func (s *Sweep) Run(ctx context.Context) error {
 	now, err := s.Now(ctx)
 	if err != nil {

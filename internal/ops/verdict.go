@@ -41,7 +41,7 @@ type Verdict struct {
 	Until   *time.Time // for Waiting: the case time at which the incident resolves if the cause stays absent
 }
 
-// Judge returns the outcome of a repair. It claims no more than the observations show.
+// Judge compares the incident before and after a repair, and returns whether its cause is gone, with a Chinese explanation.
 func (l Look) Judge() Verdict {
 	switch {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
@@ -90,7 +90,7 @@ func (l Look) judgeMissing() Verdict {
 		Text: text + "；可能再来，" + formatTimeOfDay(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。"}
 }
 
-// doneClause returns the opening clause that says what was done.
+// doneClause returns the Chinese clause that opens a verdict: to how many cases the repair was applied.
 func (l Look) doneClause() string {
 	retry := l.Remedy == Retry || l.Remedy == Rewind
 	recovered := l.Other == nil && !l.After.Quiet && (l.After.State == Resolved || l.After.Missing != nil)

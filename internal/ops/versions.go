@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// DescribeIdleVersions names the versions whose workers run but get no work, and the command that hands it over; "" if none.
+// DescribeIdleVersions returns a Chinese warning, with the remedy, about worker versions that run but get no work; "" if none do.
 func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	var idle []string
 	for version, seen := range v.Idle {

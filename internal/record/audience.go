@@ -13,7 +13,7 @@ type Audience struct {
 	Holders map[procedure.Holder]bool // with a unit and a role, or with a user alone
 }
 
-// MayInclude reports whether a scope may see one of the cases. A nil audience includes all scopes.
+// MayInclude reports whether a reader with scope s might see one of the audience's cases. A nil audience includes all readers.
 func (a *Audience) MayInclude(s Scope) bool {
 	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
 		return g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return a.Paths[path] }) ||

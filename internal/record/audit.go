@@ -79,13 +79,13 @@ const Everywhere = "/"
 
 // AuditFilter selects audit entries. Zero values do not filter.
 type AuditFilter struct {
-	Area   string // a path: what concerns the units below it, or all
-	Person string // in the login or the name of whoever did it
-	Thing  string // in what it was done to
-	Of     string // exactly this thing
+	Area   string // selects entries about the units below this path, or about all units
+	Person string // text in the actor's login or name
+	Thing  string // text in the object of the action
+	Of     string // the exact value of AuditEntry.Thing
 	Kind   AuditKind
 	From   time.Time
-	Until  time.Time // the first moment after
+	Until  time.Time // the end of the period, exclusive
 	Before int64     // the last number of the page before
 	Limit  int
 }

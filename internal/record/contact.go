@@ -74,7 +74,7 @@ var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
 // WorkplaceRule says in Chinese what ParseWorkplace accepts.
 const WorkplaceRule = "应是通讯录里的账号（UserID），不是姓名或者昵称：字母、数字和 _ - @ .，至多 64 个"
 
-// ParseWorkplace normalizes a workplace account, and reports whether it is valid.
+// ParseWorkplace trims a user id of 企业微信 or 钉钉, converts it to half width, and reports whether it is valid.
 func ParseWorkplace(text string) (string, bool) {
 	text = strings.TrimSpace(width.Fold.String(text))
 	return text, workplaceAccount.MatchString(text)

@@ -25,7 +25,7 @@ const (
 	ControlWorkplace ControlKind = "workplace"
 )
 
-// Title returns what was done to the account.
+// Title returns the Chinese name of the change that was made to the account.
 func (k ControlKind) Title() string {
 	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令",
 		ControlIdentity: "改绑统一身份认证", ControlWorkplace: "设置企业微信或钉钉账号"}[k]
@@ -51,7 +51,7 @@ func (c Control) Recent(at time.Time) bool {
 	return !at.Before(c.At) && (c.Claimed.IsZero() || at.Before(c.Claimed.AddDate(0, 0, ControlDays)))
 }
 
-// Holds reports whether the account was under this control at a moment.
+// Holds reports whether c.By could still use the account at a moment: c is Recent, and no second officer had vouched for it.
 func (c Control) Holds(at time.Time) bool {
 	return c.Recent(at) && (c.Cleared.IsZero() || at.Before(c.Cleared))
 }
@@ -61,7 +61,7 @@ func (c Control) Sentence() string {
 	return c.Name + "的账号由" + c.ByName + "于 " + calendar.DateOf(c.At).Long() + c.Kind.Title()
 }
 
-// AnyReset reports whether one of the controls is a reset.
+// AnyReset reports whether one of the controls changed an existing account, as opposed to coming with its creation.
 func AnyReset(controls []Control) bool {
 	return slices.ContainsFunc(controls, func(c Control) bool { return !c.Initial })
 }
@@ -85,13 +85,13 @@ func (e *UncheckedError) Error() string { return "the first person of the step h
 
 type checkedKey struct{}
 
-// WithChecked returns a context in which CheckSecond accepts only the given acts.
+// WithChecked returns a context that lists the first acts whose users were verified to differ from the caller: see CheckSecond.
 func WithChecked(ctx context.Context, acts []Act) context.Context {
 	return context.WithValue(ctx, checkedKey{}, acts)
 }
 
-// CheckSecond returns *UncheckedError unless the server has checked that the caller and the user of first are two people: see
-// WithChecked. A store calls it inside the transaction that completes a two-person step. Without WithChecked it returns nil.
+// CheckSecond returns *UncheckedError if first is not among the acts that WithChecked put in ctx. A store calls it inside the
+// transaction that completes a two-person step, so that one person cannot do both parts. Without WithChecked it returns nil.
 func CheckSecond(ctx context.Context, first Act) error {
 	checked, guarded := ctx.Value(checkedKey{}).([]Act)
 	if !guarded || slices.ContainsFunc(checked, func(a Act) bool { return a.User == first.User && a.At.Equal(first.At) }) {

@@ -21,7 +21,7 @@ type CustomPost struct {
 // AppliesTo reports whether the post can be held in a unit.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
-// Roles returns the roles of an appointment's rows: its own role and the duties, or procedure.Member if it has neither.
+// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties, or procedure.Member if both are empty.
 func (c CustomPost) Roles() []procedure.Role {
 	if c.Role != "" {
 		return append([]procedure.Role{c.Role}, c.Duties...)

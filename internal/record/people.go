@@ -38,7 +38,7 @@ type Watched struct {
 	Workplace *string `json:"workplace,omitempty"` // the workplace account to be set; empty: none
 }
 
-// Subject returns the login of the affected user.
+// Subject returns the login of the user whose post or account is changed, or "" if the change names none.
 func (w Watched) Subject() string {
 	if w.Post != nil {
 		return w.Post.User

@@ -25,11 +25,11 @@ type Grant struct {
 	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that post: it has what was
 	// assigned to that user by name there. With a User alone it has that user's tasks in any post, as a service account does.
 	Holders  []procedure.Holder
-	Users    []string    // whose answers are listed as the reader's own; that shows no case
+	Users    []string    // users whose answers are listed as the reader's own; this makes no case visible
 	KeptFrom []Exclusion // these cases are left out
 }
 
-// SameLimits reports whether two grants leave out the same cases.
+// SameLimits reports whether two grants are limited to the same procedures and have the same exclusions.
 func (g Grant) SameLimits(o Grant) bool {
 	return slices.Equal(g.Kinds, o.Kinds) && slices.Equal(g.KeptFrom, o.KeptFrom)
 }

@@ -53,8 +53,8 @@ type Case struct {
 	Urgency procedure.Urgency `json:"urgency,omitempty"`
 }
 
-// IsEmergency reports whether the case's definition classifies it as an emergency. For a case of an earlier release that is reliable only
-// in a public procedure: elsewhere an applicant may have typed the mark into the title.
+// IsEmergency reports whether c.Urgency is Emergency or, if that is empty, whether the title starts with 【紧急】. The title is
+// reliable only in a public procedure: elsewhere an applicant may have typed the mark.
 func (c Case) IsEmergency() bool {
 	if c.Urgency == "" {
 		return hasEmergencyTitle(c.Title)

@@ -15,7 +15,8 @@ const RecoveredWorkflow = "recovered"
 // script and its history within one task. The case is also delayed for that long when a worker dies during a task.
 const LongTaskTimeout = 2 * time.Minute
 
-// TaskTimeout is the time for a workflow task of a case that is rebuilt from a script. 0 is Temporal's default of 10 seconds.
+// TaskTimeout returns the workflow task timeout of a rebuilt case: LongTaskTimeout if it resumes from a checkpoint or its script
+// has 4 KiB or more, and otherwise 0, which is Temporal's default of 10 seconds.
 func TaskTimeout(filing procedure.Filing, script []byte) time.Duration {
 	const shortScript = 4 << 10 // some dozens of moves
 	if filing.Resume == nil && len(script) < shortScript {
@@ -47,7 +48,7 @@ func ErrEngineBehind() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, CodeEngineBehind, engineLost)
 }
 
-// ErrEngineLost refuses a command because the case is open and has no running workflow. Clients know it by the code of a closed case.
+// ErrEngineLost returns the refusal of a command to an open case without a running workflow. It has procedure.CaseOver's code.
 func ErrEngineLost() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code, engineLost)
 }
@@ -113,8 +114,8 @@ type PastCall struct {
 	Calendars []*calendar.Calendar
 }
 
-// Subject returns the subject of the first task opened after the call, where a workflow puts the reason why an activity failed.
-// Without one it returns a general reason.
+// Subject returns why the activity refused or failed, which a workflow puts in the subject of the first task opened after the
+// call. Without such a subject it returns a general reason.
 func (c PastCall) Subject() string {
 	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
 		return o.Subject
@@ -122,7 +123,7 @@ func (c PastCall) Subject() string {
 	return "上次没有办成"
 }
 
-// FirstPayload returns the first wanted payload among the events of a type, or nil.
+// FirstPayload returns the decoded payload of the first event of type kind for which wanted returns true, or nil.
 func FirstPayload[P any](events []procedure.Event, kind procedure.EventType, wanted func(P) bool) *P {
 	for _, e := range events {
 		var payload P

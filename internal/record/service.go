@@ -14,7 +14,7 @@ const (
 	ScopeAnswer = "tasks:answer" // answer the tasks that name it
 )
 
-// Scopes returns all scopes.
+// Scopes returns all permission scopes that a service account can have.
 func Scopes() []string { return []string{ScopeStart, ScopeRead, ScopeAnswer} }
 
 // ScopeTitle returns the Chinese name of a scope.

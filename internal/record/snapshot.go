@@ -141,8 +141,8 @@ func (d Desk) stagesBefore(stage string) []string {
 	return names
 }
 
-// hasMovedPast reports whether the case is beyond the step after a task's round: a later round has ended, and an open one began after that.
-// Parallel rounds do not count.
+// hasMovedPast reports whether a round later than that of task mine has ended, and an open round began after that. Parallel
+// rounds do not count. all has the snapshots of d.Tasks, in the same order.
 func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {
 		opened, closed time.Time

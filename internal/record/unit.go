@@ -52,7 +52,7 @@ func (u Unit) IsDistrict() bool { return u.Level == procedure.District || u.IsSt
 // IsStandaloneStreet reports whether the unit is a street without a district.
 func (u Unit) IsStandaloneStreet() bool { return u.Level == procedure.Street && u.District == u.Code }
 
-// Plain returns the unit with its name as it was entered.
+// Plain returns the unit with its name as it was entered, without the addition by which Tree.Qualify tells namesakes apart.
 func (u Unit) Plain() Unit {
 	u.Name, u.OwnName = cmp.Or(u.OwnName, u.Name), ""
 	return u

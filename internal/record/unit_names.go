@@ -14,8 +14,8 @@ import (
 // streetSuffix ends the full name of a street. Notices name the street without it.
 const streetSuffix = "办事处"
 
-// Renamer returns a replacer from the names that units have had since a moment to their present names. It leaves alone texts that merely
-// contain such a name: other units' names, and the typed texts, which may be an address, a supplier or a poll's question.
+// Renamer returns a replacer from the names that units have had since a moment to their present names. It leaves other units'
+// names unchanged, and so the texts in typed, which users entered (an address, a supplier), if they merely contain a former name.
 func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	names := map[string]string{}
 	for _, u := range units {
@@ -72,8 +72,7 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	return e.Text()
 }
 
-// UpdateName returns the unit's name at a moment if recorded is a name that the unit had given up by then, and otherwise
-// recorded. It changes nothing.
+// CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and otherwise recorded.
 func (u Unit) UpdateName(recorded string, at time.Time) string {
 	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
 		return u.NameAt(at)

@@ -62,8 +62,8 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld guesses whether the case took the old code path at a versioned change, and adds an old one to the script. A change that is
-// checked repeatedly (name@when) is most likely old if it was before. It implements workflows.Source.
+// IsOld implements workflows.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the
+// change to a.script.Old. For a change that is checked repeatedly (name@when), the first guess is old if an earlier one was.
 func (a *attempt) IsOld(change string) bool {
 	name, _, repeated := strings.Cut(change, "@")
 	wasOld := repeated && slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
@@ -74,7 +74,8 @@ func (a *attempt) IsOld(change string) bool {
 	return old
 }
 
-// pick returns which of n alternatives this attempt takes at the choice key, and records the choice so that the search can revise it.
+// pick returns the index, 0 by default, of the one of n alternatives that this attempt takes at the choice key. It records the
+// choice, so that the search can revise it. lasting means that a wrong pick may show only much later.
 func (a *attempt) pick(key string, n int, lasting bool) int {
 	picked := a.picks[key]
 	if picked >= n { // the pick was made when this choice had more alternatives
@@ -117,7 +118,7 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 	return m, true
 }
 
-// options lists the possible moves, the likeliest first: what the next event names, then what takes no time, then what was due.
+// options lists the workflow's possible next inputs: first those that explain the next event, then instant ones, then those due.
 func (a *attempt) options(b workflows.Blocked) []option {
 	if a.matched == len(a.events) {
 		return a.lastOptions(b)
@@ -162,8 +163,8 @@ func (a *attempt) options(b workflows.Blocked) []option {
 	return slices.Concat(shown, opening, signals, named, due, commands, early, unlikely)
 }
 
-// lastOptions lists what can still happen after the last event and leaves none: signals are sent and arrive, and a watched period runs
-// out. The other calls of an open case are left to the engine.
+// optionsAfterLastEvent lists the moves that emit no event after the last recorded one (signals, expired timers with Watches),
+// and finally the option that ends the script. The other calls of an open case are left to the engine.
 func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
 	closed := a.events[a.matched-1].Type == procedure.CaseClosed
 	var silent []option
@@ -188,7 +189,7 @@ func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
 
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// recordOption returns the move in which the activity Record returns. That takes no time, unless the database was down.
+// recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the next event's time.
 func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
@@ -198,7 +199,7 @@ func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
 	}
 }
 
-// timerOptions returns the timers that the next event names, and the others that were due by then.
+// timerOptions returns moves that fire timers: named has those that would cause event next, due the others expired by its time.
 func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named, due []option) {
 	names := func(*workflows.Timer) bool { return false }
 	switch {
@@ -226,7 +227,7 @@ func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named
 	return named, due
 }
 
-// commandOptions returns the next command of the record, if there is one.
+// commandOptions returns the move that delivers the next recorded command which this attempt has not sent yet, or nil.
 func (a *attempt) commandOptions() []option {
 	rest := a.events[a.matched:]
 	first := slices.IndexFunc(rest, func(e procedure.Event) bool { return !a.sentCommands[e.Command] })

@@ -11,7 +11,8 @@ import (
 // callSystemActivity is the activity that calls another system. It may be retried for days, and an event records when it returns.
 const callSystemActivity = "CallSystem"
 
-// systemOptions returns the move that ends the call which the next event names. Earlier calls of its line were cancelled.
+// callSystemOptions returns the move that completes the latest CallSystem activity of the definition step that event next ends,
+// or nil if next is no CallEnded. Earlier calls of that step were cancelled.
 func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
 	if next.Type != procedure.CallEnded {
 		return nil

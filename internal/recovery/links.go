@@ -87,8 +87,8 @@ func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []S
 	return sent
 }
 
-// signalsWithoutEvents returns those of the signals to a case that leave no event in its record, oldest first. The others are taken from the record,
-// or have not arrived.
+// signalsWithoutEvents sorts the signals to a case in place, oldest first, and returns those that cause no event in its record.
+// The others are reconstructed from their events, or have not arrived.
 func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []procedure.Event) (list []Signal) {
 	linked, joined := map[string]bool{}, map[string]bool{}
 	for _, c := range linkedCases(events) {
@@ -116,7 +116,8 @@ func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []pr
 	return list
 }
 
-// currentSignals returns the signals of a case that no later one has replaced. Sending one of them again changes nothing.
+// currentSignals returns the sent signals that no later one has replaced, and that are therefore safe to resend. closed says that
+// the sender has ended; otherwise JoinReleased signals are dropped too.
 func currentSignals(sent []Signal, closed bool) (list []Signal) {
 	for i, s := range sent {
 		replaced := slices.ContainsFunc(sent[i+1:], func(o Signal) bool {

@@ -27,7 +27,8 @@ var ignoredMembers = []string{
 // requiredMembers are the members that every release has written if they had a value.
 var requiredMembers = []string{"due", "to", "recused", "overdue", "deadline"}
 
-// covers reports whether an emitted value has all that a recorded one has.
+// covers reports whether the JSON value emitted equals recorded, apart from ignoredMembers and from added members that are not in
+// requiredMembers.
 func covers(recorded, emitted any) bool {
 	switch recorded := recorded.(type) {
 	case map[string]any:

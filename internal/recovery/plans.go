@@ -34,7 +34,7 @@ type opening struct {
 	tasks []procedure.Opened
 }
 
-// nextOpening returns the opening of the stage that the next event enters, or nil if it enters none.
+// nextOpening returns the stage that the next recorded event enters, with its clock and first tasks, or nil if it enters none.
 func (a *attempt) nextOpening() *opening {
 	return readOnce(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
 		rest := a.events[a.matched:]
@@ -56,7 +56,7 @@ func (a *attempt) nextOpening() *opening {
 	})
 }
 
-// likelihood says how well a call explains the next event; 0: not at all.
+// likelihood scores from 0 to 4 how well a call to the activity Plan fits the next recorded event. Any other call scores 0.
 func (a *attempt) likelihood(c *workflows.Call) (score int) {
 	r, isPlan := planRequest(c)
 	if !isPlan {
@@ -264,7 +264,7 @@ func (a *attempt) findUnmannedEvent(task string) *procedure.Tasked {
 	return record.FirstPayload(next, procedure.TaskUnmanned, func(t procedure.Tasked) bool { return t.Task == task })
 }
 
-// wasTakenBack reports whether a decision of a stage was taken back since the stage was last entered.
+// wasTakenBack reports whether an answer in any round of a stage was taken back in the events reproduced so far.
 func (a *attempt) wasTakenBack(stage string) bool {
 	undone := map[string]bool{}
 	for _, e := range slices.Backward(a.events[:a.matched]) {
@@ -307,8 +307,8 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 	return nil
 }
 
-// possibleSuperiors lists what the plan of a round may have named as its superior, the most likely first; nil stands for none. An
-// operator's report says little, because it passes over a superior whose post is vacant or does not exist.
+// possibleSuperiors lists the holders that Plan may have returned as the superior of tasks, the likeliest first; nil means none.
+// The target of a manual escalation comes last, because it skips a superior whose post is vacant or does not exist.
 func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan) []*procedure.Holder {
 	likely := cmp.Or(a.recordedSuperior(tasks, false), today.Superior)
 	candidates := []*procedure.Holder{likely, nil}
@@ -321,7 +321,7 @@ func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.
 	return candidates
 }
 
-// communitySuperiors returns the superior of each community of a round: to whom the clock has reported it, or else today's.
+// communitySuperiors maps each community to its superior: the target of its task's automatic escalation, or else today's.
 func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.Plan) map[string]procedure.Holder {
 	superiors := map[string]procedure.Holder{}
 	maps.Copy(superiors, today.Superiors)
@@ -333,7 +333,8 @@ func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.
 	return superiors
 }
 
-// alarmsOnRecord replaces the past part of a ladder by the reminders that the next tasks have got: earlier releases had other ladders.
+// alarmsOnRecord returns the reminders recorded for the next task that is opened or redated, followed by the computed ones that
+// fall after the last event. Earlier releases had other reminder schedules.
 func (a *attempt) alarmsOnRecord(computed []procedure.Alarm) (alarms []procedure.Alarm) {
 	rest, task := a.events[a.matched:], ""
 	has := func(rung procedure.Rung) bool {

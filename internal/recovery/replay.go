@@ -25,11 +25,11 @@ type replayResult struct {
 	provisional bool // it has had a deadline in a year without published days off
 	heard       int  // signals of other cases that the search was given
 	script      []byte
-	sent        []Signal // as far as the search came
+	sent        []Signal // the signals that the case sent, as far as the replay got
 	why         error    // why the case cannot be rebuilt; nil if it can
 	detail      error    // the cause of why, for the log
 
-	missed []Signal // to this case; they may have been lost with the engine
+	missed []Signal // signals to this case that the engine may have lost
 	doubt  error    // set if a signal to the case may be unknown
 }
 
@@ -43,8 +43,8 @@ type replayer struct {
 	searched, failed bool
 }
 
-// replay finds the script of a case. Linked cases depend on each other's signals, so it goes over them again while one fails and
-// another gets further. The error is one of the database.
+// replay finds the script of a case. Linked cases depend on each other's signals, so it repeats while one fails and another gets
+// further. A case that cannot be rebuilt has the reason in the result's why; the error is for failures such as the database's.
 func (r *replayer) replay(ctx context.Context, number string) (*replayResult, error) {
 	for {
 		r.visited, r.searched, r.failed = map[string]bool{}, false, false
@@ -55,8 +55,8 @@ func (r *replayer) replay(ctx context.Context, number string) (*replayResult, er
 	}
 }
 
-// visit replays one case and the senders of its signals, and caches the result in r.known, which it reuses if nothing has changed. wanted
-// is false for a mere sender. It returns nil for a case whose own replay is in progress and has no result yet.
+// visit replays a case and the senders of its signals, reusing and updating the cache r.known. wanted is false if the case is
+// needed only as a sender. It returns nil for a case whose own replay is in progress and has no result yet.
 func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayResult, error) {
 	last := r.known[number]
 	if r.visited[number] {
@@ -101,7 +101,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	return out, nil
 }
 
-// findScript replays the journal of a case, or searches for the script of one that has none.
+// findScript sets out.script from the case's recorded inputs or, if it has none, by searching. If neither works it sets out.why.
 func (out *replayResult) findScript(s *search) error {
 	inputs, err := s.Store.Inputs(s.ctx, s.filing.Case)
 	if err != nil {
@@ -189,7 +189,8 @@ func (s *search) readCommands() (err error) {
 	return nil
 }
 
-// collectSignals replays the senders, and adds to s the signals that they have sent to its case.
+// collectSignals replays the senders, and sets s.incoming to their signals to the case that cause no event. It also sets
+// out.heard, out.missed (the signals to resend), and out.doubt if a sender that may suspend the case cannot be rebuilt.
 func (r *replayer) collectSignals(s *search, out *replayResult, senders []string) error {
 	toOthers := func(signal Signal) bool { return signal.To != s.filing.Case }
 	var all []Signal

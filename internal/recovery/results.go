@@ -44,8 +44,8 @@ func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 	}
 }
 
-// possibleResults lists what an activity may have returned. Without any, it returns its zero value: a precondition of an answer that is on
-// record was met.
+// possibleResults lists what an activity may have returned, the likeliest first. An empty list stands for the zero value, which
+// for a precondition check means that it passed.
 func (a *attempt) possibleResults(c *workflows.Call) []any {
 	past := record.PastCall{Activity: activityName(c), Args: c.Args, Before: a.events[:a.matched], After: a.events[a.matched:]}
 	switch past.Activity {
@@ -97,7 +97,7 @@ func recordedListNumber(c record.PastCall) []any {
 	return []any{n}
 }
 
-// removedItems returns the possible results of the activity FindItems: the items changed by the next published list version, or none.
+// recordedListItems returns the possible results of the activity FindItems: the next published list's changed items, or none.
 func removedItems(c record.PastCall) []any {
 	var items []procedure.ListItem
 	if p := nextPublishedList(c); p != nil {

@@ -68,7 +68,8 @@ func (s *search) run() (*attempt, error) {
 	return best, errors.Join(s.err, s.ctx.Err())
 }
 
-// improve revises one choice of an attempt, or two recent ones, until the workflow gets further.
+// improve returns an attempt that gets further than best by revising one choice or two recent ones. It returns nil if it finds
+// none before spent reports that the search must stop.
 func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	var found *attempt
 	// revise tries the alternatives of some choices, the latest first, and calls then with each attempt that is no better.
@@ -133,7 +134,8 @@ type choice struct {
 	delay   bool // the pick is the number of events before which a signal does not arrive
 }
 
-// alternatives are the other picks for an attempt that failed after matching some events.
+// alternatives returns the other picks to try at c, at most maxAlternatives. For a signal's delay they are near matched, the
+// number of events that the failed attempt reproduced.
 func (c choice) alternatives(matched int) (picks []int) {
 	if c.delay {
 		return slices.DeleteFunc([]int{matched + 1, matched, matched - 1}, func(n int) bool { return n <= c.picked })

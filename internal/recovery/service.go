@@ -122,7 +122,7 @@ type Batch struct {
 	signals []Signal
 }
 
-// Batch begins a recovery. A dry one only finds out whether cases can be rebuilt.
+// Batch returns an empty Batch for recovering cases on the request by. A dry batch only checks whether cases can be rebuilt.
 func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
 	return &Batch{replayer: replayer{Service: s, known: map[string]*replayResult{}}, by: by, dry: dry}
 }

@@ -43,7 +43,7 @@ func (a *attempt) recordSentSignals(b workflows.Blocked) {
 	}
 }
 
-// shownSignal returns the signal that has caused an event. Its payload is one of several; there are none if no signal causes the event.
+// signalCausing returns the name and the possible payloads of the signal that caused an event, or "" if no signal causes it.
 func shownSignal(e procedure.Event) (name string, payloads []any) {
 	switch e.Type {
 	case procedure.ChildOpened:
@@ -87,8 +87,8 @@ func shownSignal(e procedure.Event) (name string, payloads []any) {
 // maxEarly is how many events before its own a signal is tried.
 const maxEarly = 100
 
-// shownSignalOptions returns the move that delivers the next signal which a recorded event shows. It is in now if that event is the next
-// one, and otherwise in early.
+// shownSignalOptions returns the move that delivers the first undelivered signal which causes one of the next maxEarly events.
+// The move is in now if that event is the next one, and otherwise in early.
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
 		name, payloads := shownSignal(a.events[i])
@@ -112,8 +112,8 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 	return nil, nil
 }
 
-// signalOptions returns the signals without an event that were sent by a moment, and those sent later. Those about one case keep
-// their order.
+// signalOptions returns moves that deliver the pending signals of a.incoming, not before now: due has those sent by time by, and
+// later the others. It offers only the first signal about each case, so that they keep their order.
 func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	var waiting []string
 	for i, s := range a.incoming {

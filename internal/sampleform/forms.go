@@ -32,7 +32,7 @@ func Admission() admission.Form {
 	}
 }
 
-// AdmissionOn returns an application that can be filed on any day. Without communities it names the five of Admission.
+// AdmissionOn returns Admission with another title, and with dates that are valid today. Any communities replace its five.
 func AdmissionOn(today calendar.Date, title string, communities ...string) admission.Form {
 	f := Admission()
 	f.Title, f.Exit = title, "到期自动退出"

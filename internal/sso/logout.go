@@ -14,7 +14,7 @@ const (
 	logoutFresh = 5 * time.Minute
 )
 
-// Left verifies a back-channel logout token (OpenID Connect Back-Channel Logout, 2.6). The result names a subject, a session or both.
+// Left verifies a logout token of OpenID Connect Back-Channel Logout (2.6), and returns its subject, session or both.
 // The library's VerifyLogout demands exp, as the standard does; Glewlwyd and Hydra send none.
 func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	at, err := p.discover()

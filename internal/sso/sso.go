@@ -114,7 +114,7 @@ type Identity struct {
 	Token           string    // the ID token, which is sent back at logout
 }
 
-// Finish checks the state, exchanges the authorisation code and verifies the ID token.
+// Finish checks the state, exchanges the authorisation code, verifies the ID token, and returns the user with any user info.
 func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (Identity, error) {
 	if state != a.derive("state") {
 		return Identity{}, errors.New("the answer is for another attempt")
@@ -166,7 +166,7 @@ func (c claims) satisfy(rule string) bool {
 	return rule == "yes" || value != "" && (c.text(name) == value || slices.Contains(list, any(value)))
 }
 
-// LogoutURL returns the provider's logout URL, or "" if it has none.
+// LogoutURL returns the URL that ends the session of an ID token and redirects to back; "" if the provider has no secure one.
 func (p *Provider) LogoutURL(token, back string) (string, error) {
 	at, err := p.discover()
 	if err != nil {

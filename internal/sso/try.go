@@ -16,8 +16,8 @@ import (
 // ErrClient means that the provider refuses the client's id or secret.
 var ErrClient = errors.New("the identity provider does not know the client")
 
-// Try makes the requests of a sign-in as far as they need no person: discovery, the keys, and the exchange of a code that does not exist.
-// A provider answers invalid_grant to a client that it knows and invalid_client to another (RFC 6749, 5.2).
+// Try tests the configuration without a user: discovery, signing keys, and the exchange of a made-up code. It returns ErrClient
+// if the provider answers invalid_client or the like; a client that it knows gets invalid_grant (RFC 6749, 5.2).
 func (p *Provider) Try(ctx context.Context) error {
 	at, err := p.discover()
 	if err != nil {

@@ -62,7 +62,7 @@ func (h requestHandler) WithGroup(name string) slog.Handler {
 	return requestHandler{h.Handler.WithGroup(name)}
 }
 
-// Observe starts the observation of a request and gives it a reference number.
+// Observe returns a context that carries a new Observation of a request, with a random reference number, and that Observation.
 func Observe(ctx context.Context, route string) (context.Context, *Observation) {
 	k := &Observation{Reference: NewReference(), Route: route}
 	return context.WithValue(ctx, observationKey{}, k), k

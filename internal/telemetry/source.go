@@ -32,7 +32,7 @@ const (
 
 var sourceUp = prometheus.NewDesc("gongzhi_source_up", "1 if the gauges of a source could be read.", []string{"source"}, nil)
 
-// Watch exports the gauges of a source. now is the clock by which cached readings expire.
+// Watch registers the gauges of a source, which are then read at scrape time. now is the clock by which cached readings expire.
 func (m *Measures) Watch(s Source, now func() time.Time) error {
 	w := &sourceCollector{source: s, now: now, descs: map[string]*prometheus.Desc{}}
 	for _, g := range s.Gauges {
@@ -69,7 +69,7 @@ func (w *sourceCollector) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// readings returns the source's metrics, and reads them again if the cached ones are older than freshFor.
+// readings returns the source's gauges and gongzhi_source_up, cached for freshFor. After a failed read it returns only up = 0.
 func (w *sourceCollector) readings() []prometheus.Metric {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -55,7 +55,7 @@ func (c Config) Address() string {
 	return c.API
 }
 
-// Check reports every mistake in the settings.
+// Check returns an error that lists the mistakes in the settings, or nil if they are valid or entirely empty.
 func (c Config) Check() error {
 	if c == (Config{}) {
 		return nil
@@ -66,8 +66,8 @@ func (c Config) Check() error {
 
 var verification = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
 
-// withDefaults validates the settings and fills in the defaults. With an address of its own for the API, a private deployment has no default
-// that points to the vendor's public servers.
+// withDefaults validates the settings and fills in the defaults. If API is set, as in a private deployment, the other URLs
+// default to it instead of the vendor's public servers.
 func (c Config) withDefaults() (Config, error) {
 	if c.vendor() != WeCom && c.vendor() != DingTalk {
 		return c, errors.New("GONGZHI_WORKPLACE 应写作 wecom（企业微信）或者 dingtalk（钉钉）；不用的，GONGZHI_WORKPLACE_ 开头的设置都不要写")

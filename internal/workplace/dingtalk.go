@@ -63,7 +63,7 @@ func newDingTalk(c Config, meter Meter, now func() time.Time) *dingTalk {
 	return d
 }
 
-// callWithStatus makes a call of the new API, which refuses with an HTTP status and a code.
+// callWithStatus sends r to 钉钉's v1.0 API and decodes the response into answer. A 4xx status and its code become an *Error.
 func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) error {
 	var said struct{ Code, Message string }
 	status, err := d.exchange(ctx, r, &said, answer)
@@ -81,6 +81,7 @@ func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) er
 	return DingTalk.explainCode(dingTalkCodes, said.Code, said.Message)
 }
 
+// callOldAPI posts body with the access token to a path of 钉钉's older API (/topapi), and decodes the response into answer.
 func (d *dingTalk) callOldAPI(ctx context.Context, path string, body object, answer any) error {
 	return d.withAccessToken(ctx, func(token string) error {
 		return d.callWithErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
@@ -141,7 +142,7 @@ func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 	return got.Result.Account, err
 }
 
-// Send sends an OA message, whose text is not read as Markdown.
+// Send sends a card as an OA message (plain text, cut to fit), counts the call against the quota, and returns a receipt for Outcome.
 func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, ",") { // a list of people
 		return "", d.errNoMember()
@@ -191,7 +192,7 @@ func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dro
 	}
 }
 
-// Roots returns the top department, after a call that shows whether it can be read.
+// Roots reads the top department of the directory from 钉钉 and returns it as the only root.
 func (d *dingTalk) Roots(ctx context.Context) ([]Department, error) {
 	var got struct{ Result struct{ Name string } }
 	err := d.callOldAPI(ctx, "/topapi/v2/department/get", object{"dept_id": dingTalkRoot}, &got)

@@ -83,6 +83,7 @@ func (d *dingTalk) CloseTodo(ctx context.Context, t Todo) error {
 	return d.updateTodo(ctx, t, object{"done": true})
 }
 
+// updateTodo sets the fields in change on the to-do at 钉钉. A to-do that its owner has deleted is no error.
 func (d *dingTalk) updateTodo(ctx context.Context, t Todo, change object) error {
 	var got struct{ Result bool }
 	err := d.callTodoAPI(ctx, http.MethodPut, t.Owner, "/tasks/"+url.PathEscape(t.Remote), change, &got)

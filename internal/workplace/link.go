@@ -44,7 +44,7 @@ type Store interface {
 	DeleteTodo(ctx context.Context, source string) error
 }
 
-// Open returns the link for settings that name an app.
+// Open validates the settings and returns a Link to the app that counts its charged calls in s. It does not call the vendor.
 func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
 	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
 	var err error
@@ -52,7 +52,7 @@ func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.L
 	return l, err
 }
 
-// logError logs a failed write whose loss changes no outcome.
+// logError logs a non-nil err as a warning, unless ctx is done. It is for database writes whose failure changes no outcome.
 func (l *Link) logError(ctx context.Context, err error) {
 	if err != nil && ctx.Err() == nil {
 		l.Logger.WarnContext(ctx, "workplace app", "error", err)
@@ -62,7 +62,7 @@ func (l *Link) logError(ctx context.Context, err error) {
 // Vendor returns the app's vendor.
 func (l *Link) Vendor() Vendor { return l.App.Vendor() }
 
-// Entry returns how a page inside the app gets an authorisation code: see App.Entry.
+// Entry returns the URL or ids with which a page gets an authorisation code. back is the redirect URL, state the OAuth state.
 func (l *Link) Entry(back, state string) Entry { return l.App.Entry(back, state) }
 
 // Identify exchanges an authorisation code for a member's account, and records a success or a configuration error for the operator. A

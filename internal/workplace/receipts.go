@@ -28,8 +28,8 @@ const (
 	keepSends   = 48 * time.Hour
 )
 
-// FollowUp asks for the outcomes of messages and brings to-dos in line with their tasks. day is today in case time. Several processes may
-// run it at once.
+// FollowUp deletes old records of sent messages, updates the vendor's to-dos to match their tasks, and asks whether accepted
+// messages were delivered. day is today in case time. Several processes may run it at once.
 func (l *Link) FollowUp(ctx context.Context, day string) error {
 	err := l.Store.ForgetWorkplaceSends(ctx, l.Now().Add(-keepSends))
 	if list, has := l.App.(TodoList); has {
@@ -46,7 +46,7 @@ func affectsAllCalls(err error) bool {
 	return err != nil && ClassOf(err) != NoMember && ClassOf(err) != Refused
 }
 
-// followReceipts asks the vendor what has become of the messages that it has accepted.
+// followReceipts claims a batch of messages that the vendor has accepted, asks whether each was delivered, and stores the results.
 func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 	var failure error              // of the last call
 	dropped := map[string]string{} // the vendor's reasons, by receipt
@@ -74,7 +74,8 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 	return err
 }
 
-// settleReceipt stores the result of one request. dropped is why the vendor has dropped the message, if it has.
+// settleReceipt stores whether message s was delivered and its account exists, or when to ask again. dropped is the vendor's reason
+// for not delivering it, if any, and fails the delivery.
 func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
 	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || o.Err == nil && dropped == "" {
 		l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))

@@ -19,13 +19,13 @@ type Sent struct {
 	User     string
 	At       time.Time
 	Receipt  string    // to ask for the outcome with; empty: the answer was final
-	Asked    int       // how often that was done
-	Next     time.Time // when it is done next; zero: never
+	Asked    int       // how often the outcome was asked for
+	Next     time.Time // when to ask for the outcome next; zero: never
 }
 
 var errStore = errors.New("数据库没有回答，没有发出")
 
-// Station returns "" for every parcel, because all go through the one app. It implements notify.Sender.
+// Station returns the key that groups messages by destination: always "", because all go to one app. It implements notify.Sender.
 func (*Link) Station(notify.Parcel) string { return "" }
 
 // Send sends each parcel as a card and queues its to-do, and returns one error for each. After a failure that concerns everybody, the
@@ -87,8 +87,8 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	return err
 }
 
-// newCard returns the card of a parcel. Both vendors drop a message that repeats an earlier one, so the footer makes each delivery differ from
-// all others, and from its own attempts that are known to have failed. After a lost answer the card is the same, and arrives once.
+// newCard builds the card of a message. Vendors drop repeated messages, so the footer has the delivery's id and answered, the number
+// of earlier attempts that the vendor answered. A retry after a lost answer thus sends the same card, which arrives once.
 func (l *Link) newCard(p notify.Parcel, answered int) Card {
 	c := Card{Title: p.Subject, Text: p.Text, Link: cmp.Or(p.DirectLink(), l.PublicURL+"/desk"), Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
 	if answered > 0 {

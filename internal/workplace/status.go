@@ -31,10 +31,10 @@ type Fault struct {
 
 // Status is what the store knows of the app's condition.
 type Status struct {
-	Calls       int // of this month
+	Calls       int // the number of charged calls in this month
 	Faults      []Fault
-	StuckTodos  int    // whose last call has failed
-	StuckReason string // of one of them
+	StuckTodos  int    // the number of to-dos whose last call has failed
+	StuckReason string // the error of one of those to-dos
 }
 
 // Trouble is something that the operator should know.
@@ -52,7 +52,8 @@ const (
 
 func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
-// recordPartStatus stores whether a part works, judging by err. An error about one person or one request shows that it does.
+// recordPartStatus stores or clears the faults of a use of the app (p) and of the monthly quota, after a call that ended with err.
+// An error about one person or one request clears the fault of p, and a rate limit changes nothing.
 func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return
@@ -76,7 +77,7 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	}
 }
 
-// Troubles returns what is wrong now, and the calls counted in this month.
+// Troubles returns the operator's warnings (faults, stuck to-dos, a nearly used quota), and the calls counted in this month.
 func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err error) {
 	now, name := l.Now(), l.Vendor().Title()
 	s, err := l.Store.WorkplaceStatus(ctx, monthOf(now), now)

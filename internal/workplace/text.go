@@ -21,7 +21,7 @@ func truncate(text string, limit int, size func(string) int) string {
 	return string(all[:n]) + "…"
 }
 
-// stripControls removes control characters other than line breaks, and those that change the direction of writing.
+// stripControls removes control characters except line breaks, bidirectional marks, and leading and trailing white space.
 func stripControls(text string) string {
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
 		if r != '\n' && unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {

@@ -27,7 +27,7 @@ type TodoList interface {
 type Todo struct {
 	Source              string // the delivery that asked for it; the vendor refuses a second to-do from one source
 	Task, User, Account string
-	Owner               string // stored before the first attempt to create it, so with one it may exist
+	Owner               string // the user's id at the vendor; stored before creation, so if it is set the to-do may exist
 	Created             bool
 	Remote              string    // the vendor's id; empty although created: its owner has finished or deleted it
 	Deadline            time.Time // of the task when the vendor was last told; zero: none

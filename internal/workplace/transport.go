@@ -72,7 +72,7 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 	return token, nil
 }
 
-// withAccessToken runs a call with the access token. It repeats it once with a new token, because a token may end early, and after a rate limit.
+// withAccessToken runs call with the access token. It retries once if the token is rejected, and busyRetries times on rate limits.
 func (t *transport) withAccessToken(ctx context.Context, call func(token string) error) error {
 	rejected, waited := "", 0
 	for {
@@ -111,7 +111,7 @@ type request struct {
 	body               any
 }
 
-// exchange sends a request and decodes its JSON answer into each of answers, whatever its status below 500.
+// exchange sends a rate-limited request and decodes its JSON response into each of answers. Only a 2xx or 4xx status is no error.
 func (t *transport) exchange(ctx context.Context, r request, answers ...any) (status int, err error) {
 	if err := t.pace.Wait(ctx); err != nil {
 		return 0, t.errUnreachable(context.DeadlineExceeded)
@@ -149,7 +149,7 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	return status, nil
 }
 
-// callWithErrcode makes a call of an API that answers with "errcode".
+// callWithErrcode sends r and decodes the response into answer. A non-zero "errcode" becomes the Error that meanings gives it.
 func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map[string]meaning, answer any) error {
 	var said struct {
 		Code    *int64      `json:"errcode"`
@@ -168,7 +168,7 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 	return err
 }
 
-// errUnreachable names the cause of a failed connection and drops the error itself, which contains the URL.
+// errUnreachable returns an Error that names the cause of a failed connection. It does not wrap err, whose URL has secrets.
 func (t *transport) errUnreachable(err error) *Error {
 	cause := netfault.Of(err)
 	return &Error{Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"), Advice: cause.Advice()}

@@ -53,6 +53,7 @@ func (w *weCom) get(ctx context.Context, path string, query url.Values, answer a
 	return w.call(ctx, http.MethodGet, path, query, nil, answer)
 }
 
+// call sends a request to the 企业微信 API and decodes the response into answer. It adds the access token to query, in place.
 func (w *weCom) call(ctx context.Context, method, path string, query url.Values, body, answer any) error {
 	return w.withAccessToken(ctx, func(token string) error {
 		query.Set("access_token", token)
@@ -67,7 +68,7 @@ func (*weCom) Limits() []Limit {
 	return []Limit{{30, time.Minute, "分钟"}, {1000, time.Hour, "小时"}}
 }
 
-// Entry returns the authorisation URL, with its parameters in the documented order, which the vendor's page checks.
+// Entry returns the OAuth URL that redirects to back with a code and state. The vendor checks the order of its parameters.
 func (w *weCom) Entry(back, state string) Entry {
 	return Entry{URL: w.config.Authorize + "?appid=" + url.QueryEscape(w.config.CorpID) + "&redirect_uri=" + url.QueryEscape(back) +
 		"&response_type=code&scope=snsapi_base&state=" + url.QueryEscape(state) + "&agentid=" + w.config.AgentID + "#wechat_redirect"}

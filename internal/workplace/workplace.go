@@ -83,7 +83,7 @@ type Member struct {
 // Meter counts the calls that the vendor charges to the organisation's monthly quota.
 type Meter func(context.Context)
 
-// New returns the client of the configured vendor. It makes no call. meter may be nil.
+// New validates the settings and returns the vendor's client without calling it. meter, which may be nil, counts charged calls.
 func New(c Config, meter Meter, now func() time.Time) (App, error) {
 	c, err := c.withDefaults()
 	if err != nil {

@@ -142,7 +142,7 @@ func workdays(figure string) *procedure.Span {
 // Execution is the basis on which admitted work ends without a decision.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
-// Rejection returns the outcome of an application that the joint meeting has turned down.
+// Rejection returns the outcome of an application that the joint meeting rejected. figures say whether it may be filed again.
 func Rejection(figures map[string]int64) procedure.Outcome {
 	const rejected = "联席会议不予准入"
 	advice := "；有新的事实可以再申请"
@@ -158,7 +158,7 @@ func Rejection(figures map[string]int64) procedure.Outcome {
 // Supervisor returns the seat to which complaints and refusals are copied.
 func Supervisor() procedure.Seat { return supervisor }
 
-// Office returns the seat of the 准入办.
+// Office returns the seat of the district's admission office (准入办).
 func Office() procedure.Seat { return office }
 
 // Target returns the seat of the director of one community that is to do the work.

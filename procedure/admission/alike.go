@@ -18,7 +18,7 @@ type Running struct {
 // minTitleLikeness is how much two titles must have in common, of 100, to be taken for the same matter. It is a product default [D].
 const minTitleLikeness = 60
 
-// IsSameWork reports whether two applications ask communities for the same work: alike titles, at overlapping times, in the same communities.
+// IsSameWork reports whether two applications have similar titles, overlapping periods and at least one community in common.
 func (f Form) IsSameWork(o Form) bool {
 	return f.hasSimilarTitle(o.Title) && f.overlapsInTime(o) && f.sharesCommunity(o)
 }
@@ -36,7 +36,7 @@ func (f Form) overlapsInTime(o Form) bool {
 	return (f.End.IsZero() || !f.End.Before(o.Start)) && (o.End.IsZero() || !o.End.Before(f.Start))
 }
 
-// Stage returns a one-word status of a running application, for users who may not open its case.
+// Stage returns the label of the application's state, 执行中 or 办理中, not a stage's name. It is for users who may not open the case.
 func (r Running) Stage() string {
 	if r.State == procedure.Executing {
 		return "执行中"

@@ -113,7 +113,8 @@ func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 	return true
 }
 
-// checkDates checks the term and the lead time before the start. An urgent application needs a declared emergency instead.
+// checkDates checks the term, and blocks a start that is past, years away or within the required lead time. An urgent application
+// needs a declared emergency instead of the lead time.
 func (k *checker) checkDates(f Form, c Context) {
 	k.checkTerm(f)
 	if f.Start.IsZero() {
@@ -205,7 +206,7 @@ type burden struct {
 	text  string
 }
 
-// listBurdens returns the four demands that bring a warning, always in the same order; on says whether the form makes each.
+// listBurdens returns, in a fixed order, the four extra demands on communities that get a warning; on is true for those f makes.
 func listBurdens(f Form) []burden {
 	return []burden{
 		{f.Demands.Plaque, "plaque", "挂牌"}, {f.Demands.Body, "body", "设立机构"}, {f.Demands.Ledger, "ledger", "另建台账"},
@@ -222,6 +223,7 @@ func (k *checker) warnOfDemands(f Form, format string) {
 	}
 }
 
+// checkRenewal blocks a form that renews a case which is not the unit's own, or is neither in execution nor completed.
 func (k *checker) checkRenewal(f Form, c Context) {
 	if f.Renews == "" {
 		return

@@ -26,6 +26,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	return k.Findings
 }
 
+// checkDecidedDates blocks invalid or expired dates of the joint meeting, and warns of a past start or a longer term than applied.
 func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
 	k.checkTerm(f)
 	if f.Start.IsZero() || k.blockFarDates(f, today) {
@@ -43,6 +44,7 @@ func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) 
 	}
 }
 
+// checkDecidedCommunities blocks a decision that names no community, names one twice, or adds one that was not applied for.
 func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
 	left := len(applied.Communities)
 	for i, code := range f.Communities {

@@ -69,7 +69,7 @@ type Facts struct {
 // Total returns the funds for the given number of communities, formatted in yuan.
 func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(communities)) }
 
-// Facts returns what the workflow needs; texts stay in the database.
+// Facts returns the fields of the form that the workflow needs. department is the name of the applying unit.
 func (f Form) Facts(department string) Facts {
 	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
 		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen}

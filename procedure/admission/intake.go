@@ -59,7 +59,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// loadContext reads what a form is validated against, except the running cases and those that it names.
+// loadContext reads the Context that a form is validated against. It leaves Running and Earlier for the caller to fill in.
 func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer, now time.Time) (Context, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
@@ -81,7 +81,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	return c, err
 }
 
-// withMissingFunds returns found, with a warning added if raw omits the funds. Form reads that as 0, which is a lawful entry.
+// withMissingFundsWarning adds a warning to found if the JSON form raw omits the funds, which would parse as a lawful 0.
 func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding {
 	var given struct{ Fen *int64 }
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
@@ -109,8 +109,8 @@ func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, 
 	return t.Plan, t.Err
 }
 
-// loadEarlierCases returns, by number, the cases that an application renews or repeats. It leaves out the cases of other units,
-// and claims the applicant's unit if the application repeats one.
+// loadEarlierCases returns, by number, the applicant's own admission cases that f renews or reapplies for. For a reapplication it
+// also takes an optimistic lock on the unit (procedure.ClaimUnit).
 func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
@@ -205,8 +205,8 @@ func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Fil
 	return *kase, form, err
 }
 
-// Publishes previews the list entry that a case will add, with the conditions set so far. The preview is empty unless the case
-// still awaits approval: work in execution is listed already.
+// Publishes returns a preview of the list entry that a case will add, with the conditions set so far; it publishes nothing. The
+// preview is empty unless the case still awaits approval: work in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || kase.State != procedure.Running {

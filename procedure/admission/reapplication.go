@@ -26,8 +26,8 @@ const (
 	reasonLength    = 120
 )
 
-// findRepeatedRejection returns the number of a rejected application that the form clearly repeats, or "". It must have the same department,
-// title and season, a common community, and the same content unless the form states new facts. A looser match only brings a warning.
+// findRepeatedRejection returns the number of a rejected application that f repeats, or "". Both must have the same unit and
+// title, a common community, overlapping periods or starts within sameSeason months, and the same content unless f has new facts.
 func (f Form) findRepeatedRejection(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form
@@ -67,7 +67,8 @@ func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.F
 	return number, nil
 }
 
-// checkReapplication checks the limit on applying again, and warns of rejected applications that the form resembles.
+// checkReapplication warns of similar rejected applications. It blocks a reapplication that exceeds the allowed number, states no
+// new facts, or names no rejected case of the unit.
 func (k *checker) checkReapplication(f Form, c Context) {
 	named := 0
 	for _, r := range c.Rejected {
@@ -101,7 +102,7 @@ func (k *checker) checkReapplication(f Form, c Context) {
 	}
 }
 
-// findRejected returns the rejected applications of a district whose title is like that of a form, newest first.
+// findRejected returns up to 2*maxAlike rejected applications of the district with a title like f's, newest first.
 func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) ([]Rejected, error) {
 	var out []Rejected
 	match := func(title string) bool {
@@ -121,8 +122,8 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 	return out, nil
 }
 
-// claimAndLoadReappliedCase claims the applicant's unit, and returns the state, the number of reapplications and the reason for
-// rejection of a case that is applied for again. All applications for the same work count against the first.
+// claimAndLoadReappliedCase takes an optimistic lock on the unit, and returns the state and reason for rejection of the case
+// named. Reapplied counts all reapplications since the first application; it is 0 for a correction, which was checked when filed.
 func (i intake) claimAndLoadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err

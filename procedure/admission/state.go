@@ -40,6 +40,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	return nil
 }
 
+// applyDecision records an answer of the joint meeting. It replaces an earlier answer to the same task, and all of earlier rounds.
 func (s *State) applyDecision(a procedure.TaskAnswer) {
 	if a.Answer == procedure.Object {
 		s.rejection = a.Note

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// Work returns what the form asks for, with the conditions of the decision.
+// Work returns the form's content and period as a Work, with the given community names and the joint meeting's conditions.
 func (f Form) Work(communities []string, conditions string) procedure.Work {
 	w := procedure.Work{Content: f.Content, Conditions: conditions, Communities: communities, From: f.Start.String()}
 	if !f.End.IsZero() {

@@ -71,10 +71,10 @@ func NamesRow(head string, names []string) Body {
 	return Pair(head, strings.Join(names, "、"))
 }
 
-// Table returns rows under a code (Block.What), which may be empty.
+// Table returns a body with one table. what is an optional code by which a page finds the block (Block.What).
 func Table(what string, rows ...Row) Body { return Body{{Kind: KindRows, What: what, Rows: rows}} }
 
-// Join puts parts together.
+// Join concatenates the blocks of several bodies into one.
 func Join(parts ...Body) Body { return slices.Concat(parts...) }
 
 // Or returns the body, or a text in its place if it is empty.
@@ -129,8 +129,8 @@ func (b Body) Map(replace func(string) string) Body {
 	return mapped
 }
 
-// Layout returns a copy for a page or for print: consecutive rows form one table, and each line of a text is a paragraph. A single row
-// or name is a paragraph too. The result is never nil.
+// Layout returns a copy for a page or for print, never nil. Consecutive rows form one table; each line of a text, and a single row
+// or name, becomes a paragraph. Spaces between Chinese characters and digits are removed.
 func (b Body) Layout() Body {
 	var merged Body
 	for _, block := range b.Map(RemoveDigitSpaces) {

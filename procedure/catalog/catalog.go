@@ -113,7 +113,7 @@ func All() []procedure.Procedure {
 	return all
 }
 
-// Intakes returns the intake of each procedure, by kind. If r is nil, only the functions that word a case's texts may be called.
+// Intakes returns the intake of each procedure, by kind. If r is nil, only intake functions that read no data may be called.
 func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
 	for _, e := range entries(r) {
@@ -143,7 +143,7 @@ func Features() map[procedure.Kind]string {
 	return all
 }
 
-// Topic returns the kinds that the overview shows under a feature: those that need it, and Party elections among the elections.
+// Topic returns the kinds of procedure that the overview groups under a feature: those that need it; for Elections also party.Kind.
 func Topic(feature string) (kinds []procedure.Kind) {
 	for _, e := range entries(nil) {
 		if kind := e.procedure().Kind; e.feature == feature || feature == Elections && kind == party.Kind {

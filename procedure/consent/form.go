@@ -80,7 +80,7 @@ type Earlier struct {
 	Again  calendar.Date // the first day on which the same scheme may be voted on again
 }
 
-// Scheme returns the name of what is voted on: the matter, after its estate unless it begins with it.
+// Scheme returns the name of what is voted on: "Estate：Title", or only Title if it already begins with the estate's name.
 func (f Form) Scheme() string {
 	if strings.HasPrefix(f.Title, f.Estate) {
 		return f.Title
@@ -88,7 +88,7 @@ func (f Form) Scheme() string {
 	return f.Estate + "：" + f.Title
 }
 
-// repeats reports whether an earlier vote had the same estate and matter. A stored title may have the estate twice.
+// repeats reports whether the vote e had the same estate and title as f, even if e.Scheme was stored with the estate twice.
 func (f Form) repeats(e Earlier) bool {
 	return e.Scheme == f.Scheme() || e.Scheme == f.Estate+"："+f.Title
 }

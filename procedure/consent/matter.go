@@ -17,7 +17,7 @@ func HostName(unit string, r procedure.Role) string {
 	return unit + "居民委员会"
 }
 
-// Stage returns a stage adapted to this matter: with its organiser's post and the basis for its legal kind.
+// Stage returns s with this vote's organiser and legal basis. In a vote of residents, agreeing at Advice leads to Deliberation.
 func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 	if s.Seat == organiser {
 		s.Seat.Role = f.Organiser
@@ -46,7 +46,7 @@ var residentBases = map[string]procedure.Basis{
 
 const opinions = "opinions" // 询异
 
-// chooseBasis returns the named entry of residentBases in a vote of residents, if there is one, and otherwise ofOwners.
+// chooseBasis returns the legal basis of the stage or period name: residentBases[name] if residents vote and it exists, or ofOwners.
 func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basis {
 	if b, ok := residentBases[name]; ok && f.IsResidentsVote() {
 		return b

@@ -120,7 +120,8 @@ func (f Facts) describeVotingMethods() string {
 // ChoiceReaders names, for voters, everybody who can read their choice: the organisers, the witnesses and the auditor.
 const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// describeChoiceReaders returns the paragraph that says who can read a voter's choice, and when.
+// describeChoiceReaders returns a paragraph on who can read a voter's choice and when, followed by the warning text reveals.
+// For a vote on an official platform, or with unsealed ballots, it returns only reveals.
 func (f Facts) describeChoiceReaders(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals
@@ -147,7 +148,7 @@ func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	}
 }
 
-// ResultNotice returns the notice of the final result.
+// ResultNotice returns the notice of the final result. tally is the result as text, and until the last day of the display.
 func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 	remedy := "业主认为决定侵害其合法权益的，可以自知道之日起一年内请求人民法院撤销（民法典第二百八十条）。"
 	if f.IsResidentsVote() {

@@ -15,7 +15,7 @@ const formerReadBy = "截止以后，组织者和审计可以查看每户的选�
 // formerReadEarly precedes formerReadBy in a poll that shows running totals.
 const formerReadEarly = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
 
-// BareRollNotice returns the notice of a roll without its figures.
+// BareRollNotice returns the legacy roll notice without totals, for replay. until and objections are the last days of both periods.
 func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.IsResidentsVote() {
@@ -25,7 +25,7 @@ func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 		Text: "清册已核定，现予公示。对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"}
 }
 
-// UndatedVoteNotice returns the notice of a vote that does not say when people vote.
+// UndatedVoteNotice returns the legacy vote notice without voting dates, for replay. until is the last day of its display.
 func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {

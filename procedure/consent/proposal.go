@@ -36,7 +36,7 @@ var allowedProposers = map[string][]string{
 // maxPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units that a roll takes.
 const maxPetitionArea = 100_000_000_000
 
-// parsePetition returns the numbers of a joint proposal, and a finding for each that is missing or invalid.
+// parsePetition returns the head counts and areas of a petition's signers and of all owners, and a finding for each invalid value.
 func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	for _, n := range []struct {
 		field, name string
@@ -68,7 +68,8 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	return p, faults
 }
 
-// checkProposer validates the proposer. either means that a joint proposal needs only one of its two shares.
+// checkProposer checks that the proposer may propose this kind of vote, and that an owners' petition has enough signers. either
+// means that the petition needs only the required share of owners or of area, not both.
 func (f Form) checkProposer(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}

@@ -20,8 +20,8 @@ func Intake(r procedure.Reads) procedure.Intake {
 	}
 }
 
-// Check validates the form at its stage. For a new filing it also claims the community, blocks a second open revision and plans
-// the timetable.
+// Check validates the form at its stage. For a new filing it also takes an optimistic lock on the community, blocks a second
+// open revision and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
 	if who.Stage == Assembly.Name && who.Case != "" {

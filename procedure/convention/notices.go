@@ -2,7 +2,7 @@ package convention
 
 import "gongzhi/procedure"
 
-// DisplayNotice returns the title of a display period and its notice. what is the notice's code.
+// DisplayNotice returns the notice with the code what, such as NoticeMeeting, and the short title of its display period.
 func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {
@@ -29,7 +29,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// announce returns the notice that an answer to a stage would publish, if any.
+// previewNotices returns the notice that an answer to a stage would publish, or nil. It publishes nothing.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := f.noticeForAnswer(stage, answer)
 	if what == "" {

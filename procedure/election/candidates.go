@@ -53,8 +53,8 @@ func (k *checker) checkVetted(h *history) {
 	}
 }
 
-// checkUnchanged blocks a change to the vetted facts that the count depends on: office, sex and a close relative. remedy is the
-// advice to add.
+// checkUnchanged blocks a candidate p whose office, sex or close relative differs from the vetted entry, because the count depends
+// on them. remedy is the advice that ends the message.
 func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.relativeOf(vetted); {
 	case p.Office != vetted.Office:
@@ -66,7 +66,7 @@ func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	}
 }
 
-// checkNoDuty blocks a new candidate who has been published as election staff or as a proxy's agent. remedy is the advice to add.
+// checkNotStaffOrProxy blocks a new candidate who is election staff or votes as somebody's proxy. remedy ends the message.
 func (k *checker) checkNoDuty(p Person, remedy string) {
 	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
 		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
@@ -128,7 +128,7 @@ func (k *checker) warnOfFewCandidates(h *history) {
 	}
 }
 
-// checkBarredWinners checks that each newly barred person is a current winner, and that earlier ones stay on the list.
+// checkBarredWinners checks the list of people whose election is void: it must add current winners only, and keep earlier names.
 func (k *checker) checkBarredWinners(h *history) {
 	elected, found := h.last.winners(), false
 	for _, name := range k.form.Barred {

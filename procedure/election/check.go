@@ -42,7 +42,7 @@ func (k *planner) checkDays() {
 	}
 }
 
-// reportLate adds a finding for a step after its legal limit. It only warns where the law allows exceptions.
+// reportLate adds a finding for a step planned after its legal limit: a warning if the law allows exceptions, otherwise a block.
 func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
 		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
@@ -116,6 +116,7 @@ func (k *planner) setEarliestDays() {
 	}
 }
 
+// raiseEarliest sets Earliest of the step with this key to day, unless it is already later.
 func (k *planner) raiseEarliest(key string, day calendar.Date) {
 	if s := k.step(key); s.Earliest.Before(day) {
 		s.Earliest = day

@@ -30,7 +30,7 @@ type checker struct {
 	proposed, derived map[string]any
 }
 
-// Check validates a form at a stage; the empty stage is the filing. The plan of its days is validated separately.
+// Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty stage is the filing.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
 	k := checker{form: f, stage: stage, figures: figures, today: today}
 	if check := rulesByStage[stage].alone; check != nil {
@@ -108,6 +108,7 @@ func (k *checker) checkNomination() {
 	k.checkContests(anyMore)
 }
 
+// checkNominees checks each person's particulars, nominators, office and relative, and warns of nominated election committee members.
 func (k *checker) checkNominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
@@ -165,7 +166,8 @@ func (k *checker) checkDistinct() {
 	}
 }
 
-// checkContests reports what the law forbids in the list of candidates, except the numbers that allowed permits.
+// checkContests blocks an unlawful list of candidates, such as one with duplicates, or too many or too few for an office. anyMore
+// tolerates too many, and anyFewer also too few. While nominations are open, too few only get a warning.
 func (k *checker) checkContests(allowed margin) {
 	k.checkDistinct()
 	e, err := k.form.Election(k.figures)

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// listChoices returns the lists of people from which the form widget "among" lets users pick: vetted (found eligible and not
-// withdrawn), standing (current candidates without a seat), elected, and reinstatable (see reinstate and restoreLeavers).
+// listChoices returns the lists of people that the form widget "among" offers: "vetted" nominees and "standing" candidates (both
+// without the withdrawn and the elected), "elected", and "reinstatable" (people who left the list and may be put back).
 func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {

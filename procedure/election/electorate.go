@@ -14,12 +14,12 @@ import (
 // mention is a place where the form names a person who may be on the roll.
 type mention struct {
 	field string
-	row   string // the field of a finding about it
+	row   string // the field name under which a finding about this person is shown
 	name  string
 	no    *string
 }
 
-// mentions returns all mentions. It first clones the form's lists, so that the caller can fill in roll numbers.
+// mentions returns the named nominees, staff and both sides of each proxy. It clones f's lists, into which mention.no points.
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
@@ -86,7 +86,7 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 	return nil
 }
 
-// declaredLines returns roll lines for the mentions that have a number. They substitute for a roll that was not imported.
+// declaredLines builds a substitute for a roll that was not imported, from the mentions to which the form gives a roll number.
 func declaredLines(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
@@ -139,7 +139,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
-// reportNotOnRoll warns of nominees and proxies who are not on the roll. Where all voters vote, it blocks such a proxy.
+// reportNotOnRoll warns of nominees and parties to a proxy who are not on the roll, and blocks the latter if all voters vote.
 func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	names := procedure.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
@@ -157,7 +157,7 @@ func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	}
 }
 
-// franchise returns the eligibility rules for the roll; the zero value for a by-election without a roll of its own.
+// franchise returns a form's rules for who may vote, with its proxies and nominees; zero for a by-election without its own roll.
 func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := i.parse(raw)
 	if err != nil || f.Partial && !HasOwnRoll(figures) {

@@ -93,7 +93,7 @@ type Person struct {
 	By       Nominator    `json:"by"`
 	Signed   int64        `json:"signed,omitempty"`   // how many voters signed the nomination
 	Relative string       `json:"relative,omitempty"` // a close relative who stands too
-	// What is reported of a new committee. Nobody has to say it, and older applications do not.
+	// Party membership and household registration, for the report on a new committee; both optional.
 	Party string `json:"party,omitempty"` // secretary, member or none
 	Hukou string `json:"hukou,omitempty"` // here or elsewhere
 	// For the nomination form (提名表) and the filing form (备案表); all optional.
@@ -123,7 +123,7 @@ const (
 type Station struct {
 	Name   string `json:"name"`
 	Place  string `json:"place"`
-	Mobile int64  `json:"mobile,omitempty"` // voters announced for a mobile box; 0: it is none
+	Mobile int64  `json:"mobile,omitempty"` // the number of voters announced for a mobile box; 0 for a fixed station
 	Why    string `json:"why,omitempty"`    // the reason for a mobile box
 	Added  bool   `json:"-"`                // added after the stations were announced: see Incidents.AllStations
 }
@@ -161,7 +161,7 @@ func Stations(of []Station) []electing.Station {
 	return stations
 }
 
-// Election returns the contests and candidates on the ballot.
+// Election returns the terms of the ballot: mode, contests, counting rule, sitting members, women, relatives and who cannot win.
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
 	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred,
@@ -221,7 +221,7 @@ type Facts struct {
 	Community string `json:"community"`
 	Name      string `json:"name"` // the community's name
 	Term      int64  `json:"term"`
-	Street    string `json:"street"` // by name: its guidance group announces the election day
+	Street    string `json:"street"` // the street's name; its guidance group announces the election day
 
 	Chooser Chooser                  `json:"chooser"`
 	Day     calendar.Date            `json:"day"`
@@ -260,7 +260,7 @@ type Facts struct {
 	Delegates       int64             `json:"delegates,omitempty"`
 	Chosen          int               `json:"chosen,omitempty"` // the number of representatives chosen
 	Women           int64             `json:"women,omitempty"`  // the number of women among them
-	Staff           int               `json:"staff,omitempty"`  // without those who write for others
+	Staff           int               `json:"staff,omitempty"`  // the number of staff, without Writers, who mark ballots for voters
 	Writers         int               `json:"writers,omitempty"`
 	Mobile          int               `json:"mobile,omitempty"` // the number of mobile boxes
 	Partial         bool              `json:"partial,omitempty"`
@@ -297,7 +297,7 @@ func (f Form) nominatedOrganisers() []string {
 	return out
 }
 
-// organiserSuccessors returns the reserves who replace the nominated organisers, as far as there are any.
+// organiserSuccessors returns the first reserves who are not nominees, at most one for each of nominatedOrganisers.
 func (f Form) organiserSuccessors() []string {
 	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.isNominee(name, "") })
 	return free[:min(len(free), len(f.nominatedOrganisers()))]

@@ -20,7 +20,7 @@ type Records interface {
 // with the void election that it repeats.
 type history struct {
 	State
-	figures  map[string]int64 // with which the case was filed
+	figures  map[string]int64 // the rule pack's figures with which the case was filed
 	progress progress
 	// diedBefore are the candidates of the void election who have died; unseated have lost their seats in it while others have kept theirs.
 	diedBefore, unseated []string
@@ -43,7 +43,7 @@ func (f Form) loadHistory(ctx context.Context, r Records, number string) (*histo
 	return h, h.inherit(ctx, r, f)
 }
 
-// newHistory adds to a state the days that its steps have fixed. partial is true if it is a by-election's.
+// newHistory builds a history from s: it loads the case's figures and records the days of its steps. partial means a by-election.
 func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {

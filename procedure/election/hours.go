@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// CheckHours requires polling hours, and warns if the close cannot be read from them: no box is opened before it.
+// CheckHours blocks empty polling hours, and warns if they show no closing time, because no box may be opened before that time.
 func CheckHours(hours string) (found procedure.Findings) {
 	if strings.TrimSpace(hours) == "" {
 		found.Block("form.required", "hours", "请填写投票时间")
@@ -20,7 +20,7 @@ func CheckHours(hours string) (found procedure.Findings) {
 
 func (k *checker) checkHours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
 
-// checkNextHours checks the hours of a further ballot, which default to those of the last one.
+// checkNextHours applies CheckHours to a further ballot. If that is today, it warns that the hours may still be the last ballot's.
 func (k *checker) checkNextHours() {
 	k.checkHours()
 	if k.form.Next == k.today {

@@ -126,7 +126,7 @@ type Decided struct {
 	Notice procedure.Posted `json:"notice"`
 }
 
-// Notices returns the notice that an answer publishes with the decision. d may be nil.
+// Notices returns the decision's notice if answer is Submit. It returns nil for any other answer, and for a nil d.
 func (d *Decided) Notices(answer procedure.Answer) []procedure.Posted {
 	if d == nil || answer != procedure.Submit {
 		return nil

@@ -51,10 +51,11 @@ type incidentChecker struct {
 	decision electing.Decision
 	boxes    []electing.BallotBox // the boxes that the decision concerns
 	effect   electing.VoidEffect
-	former   []Station // added before this answer
+	former   []Station // the stations that were added before this answer
 }
 
 // CheckIncident validates an answer to one of IncidentStages, and clears the form fields left over from an earlier decision.
+// For a PollRuling that names no box, it proposes the suspended box if there is only one.
 func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k, err := p.validateDecision(ctx, r, who, now)
 	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
@@ -170,6 +171,7 @@ func (k *incidentChecker) checkSuspension() {
 	}
 }
 
+// checkResumption checks and stores the new time of a resumed poll, if the form gives one; a counted box cannot be given one.
 func (k *incidentChecker) checkResumption() {
 	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
 		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
@@ -201,8 +203,8 @@ func (k *incidentChecker) checkRepoll() {
 	}
 }
 
-// checkPollTime checks the day and hours of a repeated or resumed poll, and stores them in k.decision. The period for it runs
-// from the polling day, or from today once it has ended.
+// checkPollTime checks the day and hours of a repeated or resumed poll, and stores them in k.decision. The day must be within
+// RepollFigure days of the polling day or, once that period has ended, of today.
 func (k *incidentChecker) checkPollTime() {
 	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
 	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
@@ -297,7 +299,8 @@ func (k *incidentChecker) voidVoters() (sum int64) {
 	return sum
 }
 
-// checkAddedStations checks a change of the added stations. One that was added by mistake can be removed until it is used.
+// checkAddedStations validates the form's added stations against the stored ones, which it keeps in k.former. It blocks adding a
+// station after polling has closed, and removing one that was used.
 func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, number string) error {
 	filed, err := r.Filed(ctx, number)
 	if err != nil || filed == nil {

@@ -20,9 +20,9 @@ type IncidentReads interface {
 
 // Heading is what the notices of a case are headed and signed with.
 type Heading struct {
-	Title     string // of the case
-	Community string // by name
-	Street    string // the name of its office
+	Title     string // the case's title
+	Community string // the community's name
+	Street    string // the name under which the street signs
 }
 
 // Heading returns what the notices of an election or a by-election are headed and signed with.

@@ -59,8 +59,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// hasStep reports whether the election has a step, as far as the form shows. The meeting notice needs an assembly, a
-// pre-selection needs too many nominees, and representatives cannot vote by proxy.
+// hasStep reports whether the election has a step, as far as the form shows. The meeting notice needs an assembly, a pre-selection
+// too many nominees or none yet, and the candidates' meeting its figure. Residents' representatives cannot vote by proxy.
 func (f Form) hasStep(step string, figures map[string]int64) bool {
 	switch step {
 	case MeetingNotice.Name:
@@ -167,7 +167,7 @@ func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer,
 	return nil, nil
 }
 
-// ClaimCommittee declares a claim on the cases about a community's committee: its elections, recalls, departures and rulings.
+// ClaimCommittee declares a claim that orders concurrent filings of a community's elections, recalls, departures and rulings.
 func ClaimCommittee(ctx context.Context, community string) error {
 	return procedure.ClaimUnit(ctx, Kind, community)
 }
@@ -197,7 +197,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	return filing, facts.Title, err
 }
 
-// Facts returns what the workflow decides on.
+// Facts plans the election's days, and returns them with the form's numbers for the workflow. community and street are names.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {

@@ -17,7 +17,7 @@ const ShortageFigure = "polling_day_shortage"
 // SameDay is the value of ShortageFigure that lets people vote that day, if the nomination ends in time.
 const SameDay int64 = 1
 
-// newLeaveStage returns an amendment that records a withdrawal or a death from the polling day on.
+// newLeaveStage makes s an amendment that records a withdrawal or death. For closed and during, see incidentStage.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
 	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
@@ -40,7 +40,8 @@ var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
-// recordLeavers checks and stores who has withdrawn or died, and promotes reserves where too few candidates remain.
+// recordLeavers checks and stores who has withdrawn or died. At LateLeave it then calls reinstate, and at other stages
+// promoteReserves, unless a ballot was already valid.
 func (k *checker) recordLeavers(h *history) {
 	withdrew := except(k.form.Withdrawn, k.form.Died)
 	k.checkNames("deceased", "去世的候选人", k.form.Died, 0, 60)
@@ -64,7 +65,7 @@ func (k *checker) recordLeavers(h *history) {
 	}
 }
 
-// recordLeaversInRenomination records who leaves during a further nomination. Earlier leavers stay recorded.
+// recordLeaversInRenomination checks who leaves during a further nomination, adds them to the leavers, and promotes reserves.
 func (k *checker) recordLeaversInRenomination(h *history) {
 	k.checkNames("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
@@ -104,8 +105,8 @@ func (k *checker) reserves(h *history, o rules.Office) []Person {
 	return next
 }
 
-// promoteReserves adds reserves, in the order of their pre-selection votes, to each office with too few candidates (四川 art. 23).
-// It stops at a tie, where the election committee has to choose.
+// promoteReserves adds reserves, by their pre-selection votes, to each office with too few candidates (四川 art. 23), if anybody has
+// withdrawn. It stops at a tie or at a reserve who was in no pre-selection: there the election committee has to choose.
 func (k *checker) promoteReserves(h *history) {
 	if len(k.form.Withdrawn) == 0 {
 		return
@@ -142,7 +143,7 @@ func (k *checker) checkBallotUnused(ctx context.Context, r Records, h *history) 
 	return err
 }
 
-// checkLateLeavers checks that each person who leaves after ballot papers were issued is a candidate or a winner.
+// checkLateLeavers requires that a LateLeave reinstates somebody or names new leavers, who must be candidates or winners.
 func (k *checker) checkLateLeavers(h *history) {
 	known := h.last.winners()
 	for _, p := range h.standing {
@@ -195,7 +196,7 @@ func (f Form) cancellationText(c candidateChanges) string {
 	return "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 }
 
-// changedBallotBody returns the part of a notice that says who has left and who stands now.
+// changedBallotBody returns the part of a notice that says who has left, who stands now and what follows. what is the notice's code.
 func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	contests := f.contests()
 	if !s.last.nextBallotHasAllCandidates() {

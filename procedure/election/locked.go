@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// listLockedFields returns the fields that a stage has no use for in this case.
+// listLockedFields returns those of "people", "reinstated" and "runners" in which the user has nothing to enter at a case's stage.
 func (i Shared) listLockedFields(ctx context.Context, number, stage string) (locked []string, err error) {
 	if !slices.Contains([]string{Nomination.Name, Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil

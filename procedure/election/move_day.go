@@ -104,7 +104,7 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 	return p, tooSoon, err
 }
 
-// refuseDay refuses the day of the form, and names the first one that is lawful.
+// refuseDay blocks the form's election day for the reasons in why, and names the next lawful day within maxSearchDays.
 func (k *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {

@@ -118,7 +118,7 @@ func contestRows(contests []rules.Contest) (rows blocks.Body) {
 	return rows
 }
 
-// nextBallotRows lists the seats and the candidates of the coming ballot.
+// nextBallotRows returns the seats and candidates of the ballot that follows the count last, for the notice with the code what.
 func (f Form) nextBallotRows(what string, last *tally) blocks.Body {
 	if what != NoticeAgain && last.nextBallotHasAllCandidates() {
 		return f.candidateList()
@@ -154,7 +154,7 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 	return blocks.Join(blocks.Text(scope), f.nextBallotRows(NoticeNewDay, last))
 }
 
-// newlyBarred returns the names of the winners whose election the latest ruling voids.
+// newlyBarred returns a notice's list of the barred people who won in the count last, or of all barred people if none of them did.
 func (f Form) newlyBarred(last *tally) blocks.Body {
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.winners(), name) })
 	if len(names) == 0 {
@@ -183,7 +183,7 @@ func (f Form) staffWithDuty(d Duty) (names []string) {
 	return names
 }
 
-// staffRows returns a notice's rows of staff by duty. Those who write for others have a notice of their own.
+// staffRows returns a notice's rows of staff by duty. It omits those who mark ballots for voters, who have a notice of their own.
 func (f Form) staffRows() (rows blocks.Body) {
 	for _, d := range duties {
 		if d.duty != WriterFor {
@@ -227,7 +227,7 @@ func replacementNote(s electing.State) string {
 	return note
 }
 
-// Result formats the last result with its names, one office per line, followed by everybody's votes.
+// Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil before any count.
 func Result(s electing.State) blocks.Body {
 	r := lastTally(s)
 	if r == nil {

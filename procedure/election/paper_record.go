@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// documentRecord returns the facts that the documents of an election or a by-election state.
+// documentRecord gathers from a form and its case's events what printed documents need: seats, people, places, proxies and counts.
 func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := i.parse(raw)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Notice returns the notice with the code what, as it would be published now. result is a ballot's result in numbers.
+// Notice returns the notice with the code what, and panics if there is none. result is the text of a ballot's result, without names.
 func (f Facts) Notice(what, result string) procedure.Posted {
 	set := f.noticeTemplates()
 	p := set[slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == what })]

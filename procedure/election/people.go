@@ -35,7 +35,7 @@ func (f Form) Parties() []procedure.Party {
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Normalize adds roll numbers to the names of namesakes in a decoded form, and removes the people who withdrew or died.
+// Normalize adds roll numbers to namesakes' names, adds Died to Withdrawn, and removes both from People; entered keeps the old list.
 func (f *Form) Normalize() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))

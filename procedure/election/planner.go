@@ -51,7 +51,8 @@ func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 	return d
 }
 
-// planBackward sets the day of step i, which is not after the election, from the steps that follow it.
+// planBackward plans step i, which is not after the election, on the earliest of its counted day, its legal limit and the last day
+// that its next step allows. An office's step moves back to a working day. It warns if the next step forces an earlier day.
 func (k *planner) planBackward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	counted := k.countBack(i)
@@ -72,7 +73,7 @@ func (k *planner) planBackward(i int) {
 	k.assignDay(i, day)
 }
 
-// countBack sets and returns the day that counting back from the election gives step i. It also sets the basis.
+// countBack sets Counted and Basis of step i and returns Counted: the day that the step's figure gives, ignoring days off.
 func (k *planner) countBack(i int) calendar.Date {
 	r, s := k.rows[i], &k.steps[i]
 	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
@@ -117,7 +118,7 @@ func (k *planner) latestBeforeNext(r stepRule) calendar.Date {
 	return k.step(r.next).Day.AddDays(-1)
 }
 
-// planForward sets step i to the last day of a period that begins with another step.
+// planForward plans step i on the last day of the period that runs from its rule's step "after", unless the draft chose a day.
 func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)

@@ -22,7 +22,7 @@ type PreVotes struct {
 
 func (v PreVotes) votes() int64 { return *cmp.Or(v.Votes, new(int64)) }
 
-// compareVotes puts more votes first.
+// compareVotes is the sort order that puts more votes first, and decides equal votes by the first and then the second tie-break.
 func compareVotes(a, b PreVotes) int {
 	return cmp.Or(cmp.Compare(b.votes(), a.votes()), cmp.Compare(b.Again, a.Again), cmp.Compare(b.Last, a.Last))
 }
@@ -59,7 +59,7 @@ func (f Form) compareRanks(a, b Person) int {
 	return compareVotes(x, y)
 }
 
-// sortByPreselection sorts candidates by the votes of a pre-selection (四川 art. 22). Others, and those with equal votes, keep their order.
+// sortByPreselection sorts names stably in place by pre-selection votes (四川 art. 22), those without any last, and returns them.
 func (f Form) sortByPreselection(names []string) []string {
 	person := func(name string) (p Person) {
 		if at := slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name }); at >= 0 {
@@ -118,8 +118,8 @@ func (k *checker) applyPreselection(h *history) {
 	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.candidateList().String(), "\n", "；"))
 }
 
-// acceptWithoutVotes checks a form that lists the remaining people and no votes, as clients of earlier releases send it. It clears
-// the stored votes, and the earlier ranking of each crowded office.
+// checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the stored votes
+// and the ranking of the offices in crowded. If too many nominees remain, it blocks the form and sets k.unsettled.
 func (k *checker) acceptWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if k.form.Preselected(c.Office) {
@@ -201,7 +201,7 @@ func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	}
 }
 
-// checkPreTies reports whether the votes decide who gets the places. Otherwise it asks for a re-vote among the tied.
+// checkPreTies reports whether ranked decides who gets the places. It blocks an open tie, and tie-break votes for the untied.
 func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
@@ -226,7 +226,7 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	return false
 }
 
-// checkRevotes reports whether the re-votes for the last places are possible: each voter has one ballot, with a mark for each open place.
+// checkRevotes blocks a tie-break with more votes than voters times open places, and then returns false. It warns of too few votes.
 func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
@@ -256,7 +256,7 @@ func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	return true
 }
 
-// warnOfUnmarkedBallots warns of an office whose votes leave returned ballots unexplained.
+// warnOfUnmarkedBallots warns if the nominees for one office together have fewer votes than ballot papers were returned.
 func (k *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
 	left := k.form.PreReturned
 	for _, v := range ranked {

@@ -22,6 +22,7 @@ type progress struct {
 	shifted bool
 }
 
+// newProgress returns a progress with no step taken. partial means a by-election, and enrolled that it has a roll of its own.
 func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool) progress {
 	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
 }
@@ -31,7 +32,7 @@ func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	return MakePlan(p.cal, p.draft, p.pack)
 }
 
-// afterStage returns the progress after a stage is answered today. Only stages from which a period runs change it.
+// afterStage returns a copy of p with stage answered today, for an election on day. Only stages from which a period runs change it.
 func (p progress) afterStage(stage string, today, day calendar.Date) (progress, error) {
 	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, stage) {
 		return p, nil
@@ -41,7 +42,8 @@ func (p progress) afterStage(stage string, today, day calendar.Date) (progress, 
 	return p, err
 }
 
-// recordStage records that a stage ended on the date on, when day was the election day.
+// recordStage records that a stage ended on the date on, when day was the election day, and fixes the periods that it announces.
+// A moved election day removes the days of the steps that must be repeated.
 func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	switch stage {

@@ -23,8 +23,8 @@ const RepeatFigure = "void_repeat"
 type Repeat struct {
 	Of      string                   `json:"of"` // number of the void election
 	From    electing.Step            `json:"from"`
-	Day     calendar.Date            `json:"day"`               // of the new vote, at the filing
-	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // days of the steps that stand
+	Day     calendar.Date            `json:"day"`               // the new election day, as it was filed
+	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // the days of the steps that remain valid, by step key
 	RollFor calendar.Date            `json:"roll_for,omitzero"` // the election day for which the roll was published; zero: no roll stands
 }
 
@@ -34,7 +34,7 @@ type Repeating struct {
 	Void Held
 }
 
-// FindRepeatedRuling returns the ruling that the form names, or nil if it has voided no election of the community.
+// FindRepeatedRuling returns the ruling f.Repeats with the election that it voided, or nil if it voided none in f's community.
 func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, error) {
 	rulings, err := RulingsIn(ctx, r, f.Community)
 	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
@@ -45,7 +45,7 @@ func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, er
 	return &Repeating{rulings[i], void}, err
 }
 
-// Partial reports whether a by-election follows the ruling: some members stay.
+// Partial reports whether the repeat is a by-election: the ruling voids only some seats, or the void election was a by-election.
 func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
 
 // newRepeat returns the steps and days of the void election that remain valid for the form.
@@ -144,7 +144,7 @@ func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	return cmp.Or(imported, h.Asked.Voters), err
 }
 
-// eligiblePeople returns those of a void election's people who can stand for the seats of the form.
+// eligiblePeople returns people without those who left or were barred in void, sit on the committee, or seek an office not in f.
 func (f Form) eligiblePeople(void Held, people []Person) []Person {
 	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred)
 	for _, m := range f.Sitting {

@@ -16,7 +16,7 @@ type Met struct {
 	rules.Meeting
 }
 
-// checkMeeting refuses a stage whose meeting lacked a quorum or rejected the method. Recording the meeting is optional.
+// checkMeeting blocks impossible meeting records, and a last meeting for the stage that lacked a quorum or rejected the method.
 func (k *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
@@ -50,7 +50,8 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 	return all, err
 }
 
-// reportFigures returns the statistics of an election. A figure whose stage has not ended is empty, not zero.
+// reportFigures returns an election's statistics. done has the end day of each stage; the figures of other stages are "", not zero.
+// voters is the size of the imported roll, or 0 to use the form's number.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -24,7 +24,8 @@ func (h *history) leaverNames() (names []string) {
 	return union(names, h.offList...)
 }
 
-// restoreLeavers puts those whom the form reinstates back on the list. It changes the history as if they had not left.
+// restoreLeavers puts those whom the form reinstates back on the list in place of their replacements, and changes h as if they had
+// not left. It blocks a name that is not among leaverNames.
 func (k *checker) restoreLeavers(h *history) {
 	k.derive("reinstated", nil)
 	if wrong := except(k.form.Reinstated, h.leaverNames()); len(wrong) > 0 {

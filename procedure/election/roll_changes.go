@@ -8,6 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
+// isRollResized reports whether f's number of voters differs from the one last published. It is false if none was published.
 func (h *history) isRollResized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
 // checkRollSize checks a change of the number of voters, the base of the quorum. imported is 0 if no roll was imported.
@@ -26,7 +27,7 @@ func (k *checker) checkRollSize(h *history, imported int64) {
 	}
 }
 
-// resizeReason returns the reason for a correction that comes with the final list, or "" if it came with the objections.
+// resizeReason returns f.RollNote, the reason for a changed number of voters, if the final list came after the objections, or "".
 func (f Form) resizeReason(s State) string {
 	if !s.finalAfterObjections {
 		return ""

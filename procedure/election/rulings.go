@@ -121,7 +121,7 @@ func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage stri
 
 const codeAnnulled = "election.annulled"
 
-// annulmentNumber returns the number of a ruling that has declared seats void; empty: there is none.
+// annulmentNumber returns the case number of the first ruling that has declared an election wholly or partly void, or "".
 func annulmentNumber(rulings electing.Rulings) string {
 	if i := slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }); i >= 0 {
 		return rulings[i].Case

@@ -15,7 +15,7 @@ type Runner struct {
 	Declines bool         `json:"declines,omitempty"`
 }
 
-// listRunners returns the runners-up who are not in left, by office and votes. Each person is listed once.
+// listRunnersUp returns the runners-up by office and votes, each once, without the people named in left.
 func (c *tally) listRunners(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {

@@ -54,7 +54,7 @@ func deriveList[T any](k *checker, field string, list []T) {
 	}
 }
 
-// propose suggests the value of a field that is empty.
+// propose records a suggested value for a form field in k.proposed. It does not change the form.
 func (k *checker) propose(field string, value any) {
 	if k.proposed == nil {
 		k.proposed = map[string]any{}
@@ -88,7 +88,7 @@ func (k *checker) fillPeople(h *history) {
 
 func (k *checker) clearVettingDecisions(*history) { k.derive("checks", nil) }
 
-// warnIfNoWoman warns of a list without a woman, unless one sits already (art. 8).
+// warnIfNoWoman warns of a list without a woman (art. 8), unless a ballot was already valid or a by-election needs none.
 func (k *checker) warnIfNoWoman(h *history) {
 	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
@@ -96,7 +96,7 @@ func (k *checker) warnIfNoWoman(h *history) {
 	}
 }
 
-// union returns a list with the names that it lacks added.
+// union returns a copy of list with each name of more appended that it lacks. Names are compared with identity.SameName.
 func union(list []string, more ...string) []string {
 	list = slices.Clone(list)
 	for _, name := range more {
@@ -107,7 +107,7 @@ func union(list []string, more ...string) []string {
 	return list
 }
 
-// except returns a list without some names.
+// except returns a copy of list without the given names. Names are compared with identity.SameName.
 func except(list, names []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return hasName(names, name) })
 }

@@ -13,7 +13,7 @@ type Shared struct {
 	partial bool // see Form.Partial
 }
 
-// NewPartial returns the Shared of by-elections. parse decodes their application.
+// NewPartial returns the Shared part of the by-election's intake. parse decodes a by-election's form.
 func NewPartial(r electing.Reads, parse func([]byte) (Form, error)) Shared {
 	return Shared{r, parse, true}
 }
@@ -52,6 +52,7 @@ func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
 	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }
 
+// readElection decodes a form and returns the terms of its ballot (see Form.Election) and its polling stations.
 func (i Shared) readElection(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -72,6 +73,7 @@ func (i Shared) listUnvetted(raw []byte, elected []string) ([]string, error) {
 	return f.unvettedWinners(elected), err
 }
 
+// readProfiles decodes a form and returns each candidate's sex, Party membership and household registration, by name.
 func (i Shared) readProfiles(raw []byte) (map[string]electing.Profile, error) {
 	f, err := i.parse(raw)
 	all := map[string]electing.Profile{}

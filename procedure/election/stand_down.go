@@ -21,7 +21,7 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	RecusalRule: candidatesRecuse,
 	Options:     submitOptions("公布候选人变动")}
 
-// checkRemainingCandidates checks those who still stand. checkWithdrawals decides whether they are enough.
+// checkRemainingCandidates requires a leaver or a reinstatement, and checks the contests, allowing too few candidates.
 func (k *checker) checkRemainingCandidates() {
 	k.checkNames("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
 	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
@@ -30,8 +30,8 @@ func (k *checker) checkRemainingCandidates() {
 	k.checkContests(anyFewer)
 }
 
-// checkWithdrawals compares the form with the previous candidates: each missing one must be recorded as withdrawn, and each new
-// one must have been nominated for the office and vetted.
+// checkWithdrawals compares the form with the previous candidates: each missing one must be withdrawn, each new one a vetted nominee
+// for the office. It also blocks a winner or non-candidate as leaver, calls checkShortage, and warns of reprinting ballots.
 func (k *checker) checkWithdrawals(h *history) {
 	f, free := k.form, map[rules.Office]int{}
 	for _, p := range h.standing {

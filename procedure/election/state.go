@@ -64,8 +64,8 @@ type takenStep struct {
 	on, electionDay calendar.Date
 }
 
-// Fold computes the state from the events of a case. The writer of a notice gets no StageEntered events, so reinstatable, called and
-// counting are not for notices.
+// Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and counting,
+// because it folds without the StageEntered events.
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, s.apply)
 	return s, err
@@ -134,6 +134,7 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 	return nil
 }
 
+// applyForm stores an answer's form in s.recorded, and updates the leavers, the published roll and the lists of people from it.
 func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.applyLeavers(a.Stage, form)
 	switch a.Stage {
@@ -187,7 +188,7 @@ func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 	s.steps = append(s.steps, takenStep{left.Stage, on, s.recorded.Day})
 }
 
-// noteNominees replaces the list that the street is about to vet. A nominee who was entered before keeps that time.
+// noteNominees sets s.unreviewed, the list that the street is about to vet, to people. Only new nominees get at as their time.
 func (s *State) noteNominees(people []Person, at time.Time) {
 	earlier := slices.Concat(s.nominated, s.unreviewed)
 	s.unreviewed = nil

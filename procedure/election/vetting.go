@@ -96,7 +96,8 @@ func (f Form) findVettingFailure(name string) (Ground, bool) {
 // numberedName returns a person's name with the roll number, if the form has one.
 func (p Person) numberedName() string { return electing.WithRollNumber(p.typedName(), p.No) }
 
-// recordVetting checks the decisions on some people, records them, and returns those who fail.
+// recordVetting checks the form's decisions on pending, stores them in "checks", "grounds" and "unfit", and returns who fails.
+// If the form has no new decisions, everybody passes who has not failed before.
 func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) {
 	sources, list := k.applicableGrounds()
 	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
@@ -227,7 +228,8 @@ func (k *checker) vetWriteIns(h *history) {
 	}
 }
 
-// stillUnfit returns the people who failed a vetting and have not passed one since. They cannot stand in a second ballot.
+// stillUnfit returns those whose latest vetting failed, who cannot stand in a second ballot. Each is also listed without the roll
+// number, unless a nominee has that name.
 func (f Form) stillUnfit() (names []string) {
 	for _, name := range f.Unfit {
 		bare, _ := identity.SplitRemark(name)

@@ -84,14 +84,14 @@ func indexOnPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// isRefusal reports whether the line at an index always ends the case without completing it, which needs no approval.
+// isRefusal reports whether the line at index at, or the first after any documents, always ends the case in a state other than Completed.
 func isRefusal(list []Line, at int) bool {
 	at = skipDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// canSkip reports whether the results of the lines between a returned stage and the stage that returned it are still valid.
-// onward is the line to which the returned stage's answer leads.
+// canSkip reports whether a direct return (直达) may skip the visits in skipped: they begin at onward, the next line on the normal
+// route, and their inputs are unchanged. If the answer came with a form (filled), none of them may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
 		return d.hasChangedInputs(v, values) || filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 })

@@ -74,6 +74,7 @@ func (c *checker) checkCall(call Call, in listContext) {
 	}
 }
 
+// checkConnectionName adds a flaw if the name of an external system is empty or too long. It does not look the system up.
 func (c *checker) checkConnectionName(name string) {
 	if name == "" {
 		c.addFlaw("connection.missing", "请选择外部系统")
@@ -120,7 +121,7 @@ func (l Line) connectionName() string {
 	return ""
 }
 
-// UsesConnection reports whether a line calls a system or waits for it.
+// UsesConnection reports whether any line of the definition calls the named external system or waits for its answer.
 func (d *Definition) UsesConnection(name string) bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.connectionName() == name })
 }

@@ -103,7 +103,7 @@ func (c *checker) checkName(name string) {
 	c.names = append(c.names, name)
 }
 
-// requireText is checkLength for a text that must not be blank.
+// requireText adds a flaw if text is blank or fails checkLength with the limit most. what names the text in the message.
 func (c *checker) requireText(text, what string, most int) {
 	if procedure.IsBlank(text) {
 		c.addFlaw("text.missing", "请写明%s", what)
@@ -111,7 +111,7 @@ func (c *checker) requireText(text, what string, most int) {
 	c.checkLength(text, what, most)
 }
 
-// checkLength checks that a text has at most most characters, and only one line unless the limit is 500 or more.
+// checkLength adds a flaw, which calls the text what, if it exceeds most characters or has control characters. most ≥ 500 allows newlines.
 func (c *checker) checkLength(text, what string, most int) {
 	switch {
 	case utf8.RuneCountInString(text) > most:
@@ -121,6 +121,7 @@ func (c *checker) checkLength(text, what string, most int) {
 	}
 }
 
+// checkBasis adds a flaw unless a legal basis has a text and a known source tag.
 func (c *checker) checkBasis(b procedure.Basis) {
 	c.requireText(b.Text, "依据", 300)
 	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, b.Tag) {
@@ -203,6 +204,7 @@ func (c *checker) checkStructure() {
 	}
 }
 
+// checkClock checks a clock's name, texts, legal basis, periods and the post that is told when it is overdue.
 func (c *checker) checkClock(k Clock) {
 	c.checkName(k.Name)
 	c.requireText(k.Title, "时限的名称", 20)
@@ -231,6 +233,7 @@ func (c *checker) checkPeriods(all []Period) {
 	}
 }
 
+// checkPeriod adds a flaw if a single period is too short or too long, or has a condition.
 func (c *checker) checkPeriod(p Period) { c.checkPeriods([]Period{p}) }
 
 // possibleValues returns the values that a test may compare a field or a line's answer with.
@@ -266,7 +269,7 @@ func countTrue(facts ...bool) (n int) {
 	return n
 }
 
-// checkPlacedWho is checkWho for a post that must be in the filing unit, the district, or the case's streets or communities.
+// checkPlacedWho adds a flaw unless w is a post that can exist in the filing unit, the district, or the case's streets or communities.
 func (c *checker) checkPlacedWho(w Who) {
 	if !isBuiltInPlace(w.At) {
 		c.addFlaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
@@ -275,7 +278,7 @@ func (c *checker) checkPlacedWho(w Who) {
 	c.checkWho(w, listContext{})
 }
 
-// checkWho checks that a holder of the post can be found where w looks for one.
+// checkWho adds a flaw if the assignee w has an invalid role or named holders, or a post of another level than the units in which it is sought.
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
 	if c.d.findNaming(w.At) != nil {
@@ -307,7 +310,7 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 }
 
-// CheckVacancies returns a flaw for each stage whose post nobody in the district holds, and one if nobody there could start the definition.
+// CheckVacancies returns a flaw for each line whose post is vacant, and one if all starting posts are. held reports a post that has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c := &checker{d: d}
 	if !slices.ContainsFunc(d.Starts, held) {

@@ -108,8 +108,8 @@ func (c *checker) checkBands(f Field) {
 	}
 }
 
-// checkStaffOnly checks that residents cannot learn a count of cases: they could enter another person's identity number and see
-// whether that person has applied.
+// checkStaffOnly adds flaws if f counts earlier cases and residents could learn its value from a text, a limit or a linked case.
+// They could then enter another person's identity number and see whether that person has applied.
 func (c *checker) checkStaffOnly(f Field) {
 	if !f.ForStaff() || !c.d.Public {
 		return

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
+// checkForm checks every field of the form, and the settings that refer to fields: Title, Concerned and Discreet.
 func (c *checker) checkForm() {
 	d := c.d
 	if !slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == "" }) {
@@ -55,6 +56,7 @@ func (c *checker) isEarlierField(name string, than Field, types ...procedure.Fie
 	return f != nil && at(name) < at(than.Name) && slices.Contains(types, f.Type) && !c.d.isLater(f.At, than.At)
 }
 
+// checkField checks a field's name, texts, type, limits, choices, stage and the conditions under which it is asked for.
 func (c *checker) checkField(f Field) {
 	c.checkName(f.Name)
 	c.requireText(f.Title, "栏目的名称", 30)

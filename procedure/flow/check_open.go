@@ -201,8 +201,8 @@ func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 // maxSamples bounds the forms that ChildSamples makes.
 const maxSamples = 64
 
-// ChildSamples returns the parts of a linked case's form that the definition itself determines: the constants with each combination of choices and
-// checkboxes. The child procedure's own Check can then validate them against rules that no schema states.
+// ChildSamples returns up to maxSamples partial forms of the linked case that o opens: its constants with each combination of copied choices
+// and checkboxes; a field that would exceed the limit is left out. The child's own Check can then test rules that no schema states.
 func (d *Definition) ChildSamples(o Open) []map[string]any {
 	samples := []map[string]any{{}}
 	maps.Copy(samples[0], o.Set)

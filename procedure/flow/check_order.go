@@ -18,6 +18,7 @@ type listContext struct {
 	tasks    int64 // how often a case may run the list
 }
 
+// checkList checks each line of a list, including nested lists, and adds a flaw if the list is empty.
 func (c *checker) checkList(list []Line, in listContext) {
 	if len(list) == 0 {
 		c.addFlaw("order.empty", "里面还没有步骤")
@@ -72,6 +73,7 @@ func (c *checker) checkTarget(to string, in listContext) {
 	}
 }
 
+// checkNestedLists checks the depth and settings of a line with parallel, per-unit or periodic lists, and then the lists themselves.
 func (c *checker) checkNestedLists(l Line, in listContext) {
 	in.depth++
 	switch {
@@ -194,6 +196,7 @@ func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 	}
 }
 
+// checkStage checks the stage list[i]: its texts, assignee, deadline, return targets, answers, signing mode and handling of silence.
 func (c *checker) checkStage(list []Line, i int, in listContext) {
 	l, s := list[i], list[i].Ask
 	c.requireText(s.Title, "环节的名称", 20)

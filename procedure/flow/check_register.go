@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
+// checkRegisterEntry checks the name, fields, readers and key of a register entry, and that the register's other entries agree with it.
 func (c *checker) checkRegisterEntry(e Entry) {
 	c.requireText(e.Register, "台账的名称", 20)
 	c.checkLength(e.State, "台账里的状态", 10)
@@ -45,6 +46,7 @@ func (d *Definition) recordsResidentData(e Entry) bool {
 	})
 }
 
+// checkRegisterReaders adds flaws if a register's readers are invalid, or would see private fields or residents' data that they may not.
 func (c *checker) checkRegisterReaders(e Entry) {
 	switch {
 	case e.Readers != "" && readersWords[e.Readers] == "":

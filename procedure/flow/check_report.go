@@ -9,6 +9,7 @@ import (
 // minReason is the room that a reopening needs in its text field: 500 characters of the resident, and a case number.
 const minReason = 550
 
+// checkUrgentAndReopen checks the conditions that make a case urgent, and the period and fields with which a resident reopens a case.
 func (c *checker) checkUrgentAndReopen() {
 	d := c.d
 	c.at = Flaw{Message: "紧急事项"}
@@ -34,7 +35,7 @@ func (c *checker) checkUrgentAndReopen() {
 	}
 }
 
-// checkRevisionsAndJoins checks the answers of a stage that revise the form or join the case to another.
+// checkRevisionsAndJoins checks a stage's answers that revise the form or join the case to another, and also its SilenceWhen conditions.
 func (c *checker) checkRevisionsAndJoins(l Line, in listContext) {
 	s, revising := l.Ask, 0
 	c.checkTests(s.SilenceWhen)

@@ -40,7 +40,7 @@ func (c *checker) checkSuperior(w Who) {
 	}
 }
 
-// checkChosenPeople checks how many people an answer may choose by name, and that its name never means both people and a unit.
+// checkChosenPeople checks how many people an answer may choose by name, and that n.As never means both people and a unit.
 func (c *checker) checkChosenPeople(n Naming) {
 	c.checkLength(n.Title, "选定的人的称呼", 20)
 	if n.People < 0 || n.People > maxChosen {

@@ -25,7 +25,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	return p
 }
 
-// compileList adds the stages of a list to p; around are the lines of the enclosing lists.
+// compileList adds to p the stages of list and its nested lists, with their periods and segments. around has the enclosing lines.
 func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []Line) {
 	for i, l := range list {
 		for _, inner := range l.Lists() {
@@ -51,6 +51,7 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 	}
 }
 
+// compileStage converts the stage of the line list[i] to a procedure.Stage. around has the lines of the enclosing lists.
 func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
@@ -100,8 +101,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	return out
 }
 
-// compileOption converts an answer to a button. next reports that the answer always leads directly to a stage of the same list;
-// only then can it be taken back until that stage answers.
+// compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next reports that
+// the answer always leads directly to a stage of the same list; only then can it be taken back until that stage answers.
 func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}

@@ -53,7 +53,7 @@ func (f Field) op() Op {
 	return f.Computed.Op
 }
 
-// ForStaff reports whether residents must never learn a field's value, because it reveals whether a person has applied.
+// ForStaff reports whether f counts a person's other cases. Residents must never see such a count: it reveals who has applied.
 func (f Field) ForStaff() bool { return f.op() == OpCases }
 
 // bandTests returns the conditions of all bands of a computed field.
@@ -95,8 +95,8 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 	return following[name]
 }
 
-// isCorrectableAt reports whether a correction (补正) can change the value that a line has read of a field: a field of the filing,
-// or one that is computed from the filing no later than that line.
+// isCorrectableAt reports whether a correction (补正) can change the field name as the step called line saw it. That holds for a
+// field of the filing, and for one that is computed from the filing no later than that step.
 func (d *Definition) isCorrectableAt(name, line string) bool {
 	return d.isFiledField(name) || d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line)
 }
@@ -118,7 +118,8 @@ func (f Field) decimals() int {
 // overflow stands for a result above every limit.
 const overflow = math.MaxInt64 / 4
 
-// mulDiv returns a·b/c rounded down, and whether the division was exact.
+// mulDiv returns a·b/c rounded down, and whether no remainder was dropped. No argument may be negative. A result that is too
+// large, or c == 0, gives the constant overflow, and exact then means nothing.
 func mulDiv(a, b, c int64) (n int64, exact bool) {
 	high, low := bits.Mul64(uint64(a), uint64(b)) //nolint:gosec // no value is negative
 	if high >= uint64(c) {                        //nolint:gosec // as above
@@ -128,8 +129,8 @@ func mulDiv(a, b, c int64) (n int64, exact bool) {
 	return int64(min(quotient, overflow)), rest == 0   //nolint:gosec // it is at most overflow
 }
 
-// arithmeticFunc returns the function that computes a sum of fields, a difference, a product or a quotient. A divisor must not be
-// 0.
+// arithmeticFunc returns the function that computes f from its operands: a sum, a difference (never below 0), a product or a
+// quotient. exact is false if the result was rounded down. A divisor must not be 0.
 func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bool) {
 	switch f.op() {
 	case OpSum:
@@ -164,6 +165,7 @@ func age(born, on calendar.Date) int64 {
 	return int64(max(years, -1))
 }
 
+// toGap converts the period to a Gap of the same length, which can be added to a date without a calendar.
 func (p Period) gap() Gap { return Gap{N: p.N, Unit: p.Unit} }
 
 // matchingBand returns the index of the first band whose tests hold, or -1.

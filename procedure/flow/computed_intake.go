@@ -106,7 +106,7 @@ func (f Field) formatValue(n int64) string {
 	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpCases: " 件"}[f.op()])
 }
 
-// evaluate computes a field from the values read so far. For a count of cases it reads the person's other cases.
+// evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads the person's cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
 	var of []int64
@@ -167,7 +167,8 @@ func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedur
 	return found, err
 }
 
-// collectPersons returns the identity numbers that the stage writes. All are indexed, since a later version may count by them.
+// collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so far. The
+// store indexes them all, since a later version may count by them.
 func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
@@ -209,8 +210,8 @@ func (d *Definition) selectCountedCases(f Field, values Values, own string, all 
 	})
 }
 
-// hasSamePersonAndChoices compares a stored form with values. Unless exactly is set, a value that one side lacks counts as equal,
-// because an earlier version may not have asked for it; so does a choice that this version no longer offers.
+// hasSamePersonAndChoices reports whether the stored form raw equals values in the fields by which f counts cases. Unless exactly
+// is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a choice no longer offered.
 func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // it was read when it was stored

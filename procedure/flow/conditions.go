@@ -88,6 +88,7 @@ func namesIn(tests ...Test) (names []string) {
 	return names
 }
 
+// needsFormat2 reports whether the test uses something that version 1 of the file format lacks.
 func (t Test) needsFormat2() bool {
 	return t.MoreThan != nil || t.Before != nil || t.After != nil || len(t.Or) > 0
 }
@@ -211,7 +212,7 @@ func (d *Definition) describeDateTest(t Test) string {
 	return words + textIf(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
 }
 
-// emptyText returns what a text shows for a field that is left empty, or "" if the field must have a value.
+// emptyText returns what a notice or document prints for f when f is left empty, or "" if f must have a value.
 func (f Field) emptyText() string {
 	switch {
 	case f.Type == procedure.FieldYes:

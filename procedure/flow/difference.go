@@ -58,7 +58,7 @@ func Differences(old, next *Definition) []Difference {
 
 type statements []statement
 
-// add appends a statement whose text is the non-empty parts, joined by commas.
+// add appends the description of one setting: key identifies it, what is its label, and the non-empty parts make its text.
 func (all *statements) add(key, what string, parts ...string) {
 	*all = append(*all, statement{key, what, strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "，")})
 }

@@ -36,8 +36,8 @@ func (d *Definition) privateInputs(f Field) (private []Field) {
 	return private
 }
 
-// valueInputs names the fields from which a field is computed, directly or through other open fields. A private field ends the search:
-// what it reveals is reported for itself. A count of cases says nothing about the values by which it counts.
+// valueInputs names the fields from which f is computed, directly or through fields that are not private. A private field ends the
+// search: what it reveals is reported for itself. A count of cases has no inputs, as it says nothing about the values it counts by.
 func (d *Definition) valueInputs(f Field) (names []string) {
 	direct := func(f Field) []string {
 		if f.op() == OpCases {

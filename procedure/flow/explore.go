@@ -56,6 +56,7 @@ type state struct {
 	timePassed bool                  // a user has acted or time has passed since the list began
 }
 
+// values returns the form's values, overlaid with what the walk has learnt so far, such as the answers of stages.
 func (s state) values() Values { return s.form.With(s.Known...) }
 
 // trail is a path from one state to another, through one line or a whole list.
@@ -139,12 +140,12 @@ func newExplorer(c *checker) *explorer {
 	return e
 }
 
-// isRelevant reports whether some line depends on a name.
+// isRelevant reports whether the value of the named field or stage, or its mere presence, can affect a path.
 func (e *explorer) isRelevant(name string) bool {
 	return slices.Contains(e.tested, name) || slices.Contains(e.needed, name)
 }
 
-// exploreAllFilings returns the trails through the order for every form; the first step of each is its filing.
+// exploreAllFilings explores the definition for each sample form, adds the flaws found, and returns trails that start at a filing.
 func (e *explorer) exploreAllFilings() (all []trail) {
 	var filings []trail
 	for _, form := range e.sampleForms(nil, "") {
@@ -213,8 +214,8 @@ func (e *explorer) stateKey(s state) string {
 	return strings.Join(parts, "\n")
 }
 
-// pathKey returns the part of stateKey for a walk's path: the lines and their inputs, up to the last line that has inputs. No
-// correction leads back to a later line.
+// pathKey encodes the visited lines and the values that they read, for stateKey. It omits the trailing lines that read nothing,
+// because no correction leads back to them.
 func pathKey(path []Visit) (key []string) {
 	for len(path) > 0 && len(path[len(path)-1].Inputs) == 0 {
 		path = path[:len(path)-1]
@@ -229,11 +230,11 @@ func pathKey(path []Visit) (key []string) {
 type node struct {
 	state
 	edges     []edge
-	from      *node
-	by        trail
-	onward    *edge
-	ends      bool
-	cycleMark byte
+	from      *node // the node from which the search first reached this one
+	by        trail // the trail by which it did
+	onward    *edge // the first edge of the shortest path to an end
+	ends      bool  // an end can be reached from this node
+	cycleMark byte  // the progress of checkIdleLoops
 }
 
 type edge struct {
@@ -290,7 +291,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 	return collectTrails(nodes)
 }
 
-// checkDeadEnds gives every node its shortest path to an end, and reports a node that has none.
+// checkDeadEnds stores in each node its next edge on the shortest path to an end, and adds a flaw if a cycle reaches no end.
 func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 	before := map[*node][]*node{}
 	var queue []*node

@@ -47,7 +47,7 @@ func (d *Definition) rowCountField(rows string) *Field {
 	return findFirst(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
 }
 
-// trackComputed marks computed fields and their sources as relevant. An empty summand is treated like 0.
+// trackComputed adds computed fields and their sources to e.tested, and to e.summands the sources for which empty equals 0.
 func (e *explorer) trackComputed() {
 	var more []string
 	for _, f := range e.d.Form {
@@ -180,8 +180,8 @@ func exactlyAfter(high, low int, gap Gap) []inequality {
 	return []inequality{q, beyond.negate()}
 }
 
-// forEachBand assigns every possible band to the banded fields from v on, and calls each for the systems that have a solution.
-// outcome has one digit for each field and each test of the group.
+// forEachBand tries every possible band for each banded field from index v on, and calls each with every solvable system. outcome
+// has one digit for each field and test of the group (see forEachOutcome); each receives it with the chosen bands appended.
 func (g *group) forEachBand(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
@@ -226,9 +226,9 @@ func (g *group) hasComputedField() bool {
 	return slices.ContainsFunc(g.fields, func(f Field) bool { return f.Computed != nil })
 }
 
-// sampleComputedValues is sampleValues for a group with computed fields. It takes one solution for each outcome of the fields
-// filled in now. If later stages depend on them, it adds solutions with each such field at and next to its limits, and the others
-// as low and as high as possible.
+// sampleComputedValues returns sample values for a group with computed fields: one solution for each outcome (see forEachOutcome)
+// of the fields filled in now. If later stages depend on them, it adds solutions with each such field at and next to its limits,
+// and the others as low and as high as possible. steps counts the solver's work.
 func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	now := g.withEmptySlots(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
@@ -307,8 +307,8 @@ func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps
 	return open
 }
 
-// limitsForLater returns the boundary values worth trying now because later stages read them, as pairs of a variable's index and a
-// value at or next to its limit in some later outcome. It also calls witness with one solution of these variables for each outcome.
+// limitsForLater returns pairs of a field's index and a value to try now: one at or next to a limit that a later stage's tests or
+// bounds put on the field. For each later outcome it also calls witness with values of these fields that lead to it.
 func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int64)) (all [][2]int64) {
 	var read []string
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
@@ -346,7 +346,7 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 	return all
 }
 
-// lowestValue returns the lowest value to try for a number, or the usual value of a date.
+// lowestValue returns the lowest value to try for the variable v: 0 for a number, and usualValue for a date.
 func (g *group) lowestValue(v int, earlier []int64) int64 {
 	if g.fields[v].Type == procedure.FieldDate {
 		return g.usualValue(v, earlier)

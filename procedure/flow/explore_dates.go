@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// ShiftToToday returns a path for a case that is filed today: the days that tests depend on are moved so that every test has the
-// same result. A path that is possible only in another month keeps its own days.
+// ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its result. It
+// returns w unchanged if w has no day of filing, or if the path is possible only in another month.
 func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	filed := w.Form.Get(FiledOn).number()
 	if filed == missing {

@@ -68,8 +68,8 @@ func (f formula) narrow(s system) (changed, ok bool) {
 	return changed, true
 }
 
-// impliedRules returns inequalities that follow from a sum or a difference within the bounds of s. They let diverges find a contradiction
-// that propagation would take one fen at a time.
+// impliedRules returns inequalities that follow from a sum or a difference within the bounds of s. With them system.diverges finds
+// at once a contradiction that narrowing the bounds would approach one fen at a time.
 func (f formula) impliedRules(s system) (all []inequality) {
 	exceeds := func(high, low int, by int64) {
 		all = append(all, inequality{high: high, low: low, num: 1, den: 1, adds: [2]int64{by, by}})

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// answerMark returns the coverage mark of a line's nth answer. A "!" marks all but the first as unusual.
+// answerMark returns the coverage key of the answer what, at index n of line l. Keys of all but the first answer contain a "!".
 func answerMark(l Line, n int, what string) string {
 	if n > 0 {
 		return l.Name + "!" + what
@@ -159,8 +159,8 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	}
 }
 
-// exploreNestedLists returns the trails through the lists within a line. A trail that leaves them has Out or end set, and knows
-// only the values of its own lane.
+// exploreNestedLists returns t extended by the paths through the lists nested in l. A trail that jumps out of these lists or ends
+// the case has Out or end set, and knows only the values of its own lane.
 func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 	lists, reset := l.Lists(), e.d.InitialLaneValues(l)
 	t.state = t.withoutFields(reset)

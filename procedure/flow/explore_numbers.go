@@ -29,7 +29,7 @@ const (
 	century     = 36_525
 )
 
-// groupFields divides the numbers of a form, and the days that tests depend on, into groups.
+// groupFields divides the number fields, and the dates that matter, into groups linked by tests, limits or computations.
 func (d *Definition) groupFields(tests []Test) (all []*group) {
 	fields := append([]Field{{Name: FiledOn, Type: procedure.FieldDate}}, d.Form...)
 	leader := map[string]string{}
@@ -198,8 +198,8 @@ type testBranch struct {
 	met bool
 }
 
-// splitByTest returns s with the constraints under which a condition holds, and with those under which it fails. A condition on an
-// empty field only fails. at returns a name's variable, or -1 if it is empty.
+// splitByTest returns variants of s in which the test t is met or not met, ignoring t.Not. A test on an empty field is never met.
+// at returns a name's variable, or -1 if the field is empty.
 func (s system) splitByTest(t Test, at func(name string) int) []testBranch {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []testBranch{{s, false}}
@@ -241,7 +241,7 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	return earlier[0] + 30
 }
 
-// isArtificialLimit reports whether a value comes from a limit of the program, and not from one that the definition sets.
+// isArtificialLimit reports whether n is so extreme that it must come from the program's default limit, not the definition's.
 func (f Field) isArtificialLimit(n int64) bool {
 	if f.Type == procedure.FieldDate {
 		return n != missing && (n < -2*century || n > 2*century)
@@ -330,7 +330,7 @@ func (g *group) countUnusual(values []int64) (n int) {
 	return n
 }
 
-// number returns a number, or the day number of a date, or missing.
+// number parses the value as an integer, or as a date, for which it returns dayNumber. Anything else gives the constant missing.
 func (v Value) number() int64 {
 	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
 		return n
@@ -350,7 +350,8 @@ func (f Field) valueOfNumber(n int64) Value {
 	return v
 }
 
-// sampleGroup returns the distinguishable values of a group's fields after a stage. form has the choices and checkboxes after it.
+// sampleGroup returns, cached, one set of values of g's fields for each way of filling in stage that the tests can tell apart.
+// old is the form before the stage; form has the choices and checkboxes after it.
 func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {

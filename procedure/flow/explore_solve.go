@@ -88,7 +88,8 @@ func (s system) withRule(q inequality) system {
 	return s
 }
 
-// solve narrows the bounds until least and most are both solutions. It reports false if there is none, or the steps are used up.
+// solve returns a copy of s with the bounds narrowed by its rules and formulas; without formulas both bounds are then solutions.
+// It reports false if the bounds become empty, or after maxSolverSteps.
 func (s system) solve() (system, bool) {
 	s.least, s.most = slices.Clone(s.least), slices.Clone(s.most)
 	*s.steps += 20 * len(s.least)
@@ -122,8 +123,8 @@ func (s system) solve() (system, bool) {
 	return s, true
 }
 
-// diverges reports whether a cycle of inequalities makes a variable larger than itself (Bellman–Ford). Propagation would raise it step
-// by step to its upper bound. Zero solves no such cycle, since each has a share, whose base is at least 1.
+// diverges reports whether s is unsolvable because a cycle of inequalities makes a variable larger than itself (Bellman–Ford).
+// solve would need many rounds to see that. Zeros satisfy no such cycle of ratios, since the base of a share is at least 1.
 func (s system) diverges() bool {
 	factor, added := make([]*big.Rat, len(s.least)), make([]int64, len(s.least))
 	for v := range factor {

@@ -20,6 +20,7 @@ var columnTypes = []procedure.FieldType{
 	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID,
 }
 
+// needsFormat2 reports whether the field has a type or setting that version 1 of the file format lacks.
 func (f Field) needsFormat2() bool {
 	return f.Places != 0 || f.Unit != "" || f.Least != 0 || f.Happened != "" ||
 		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)

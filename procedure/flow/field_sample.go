@@ -47,8 +47,8 @@ func (f Field) Sample(serial int) any {
 	return string([]rune("示例")[:min(2, f.limit())])
 }
 
-// SampleFor is Sample for an identity number or a table in the form of a Way. It chooses the value so that the age, row count and
-// sums computed from it equal those in form.
+// SampleFor returns a sample identity number or table for f, chosen so that the age, row count and sums computed from it equal
+// those in form, which comes from a rehearsal. filed is the day on which the age is computed.
 func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	sums, count := map[string]int64{}, int64(missing)
 	for _, o := range d.Form {

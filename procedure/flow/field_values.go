@@ -56,6 +56,7 @@ func (f Field) formatNumber(n int64) string {
 	return procedure.NumberText(n, min(f.Places, maxPlaces), f.Unit)
 }
 
+// toRegisterColumn returns the description of the field as a column of a register (台账).
 func (f Field) registerColumn() procedure.Column {
 	c := procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: len(f.Only) > 0, Places: f.Places, Unit: f.Unit}
 	for _, column := range f.Columns {
@@ -166,7 +167,7 @@ func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 	return nil
 }
 
-// checkRow validates the cells of a row as a form of their own.
+// checkRow returns the findings for one row of the table f. It also refuses an identity number that a row in above already has.
 func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
 	cells := &formReader{intake: r.intake, who: r.who, today: r.today}
 	if len(row) == 0 {

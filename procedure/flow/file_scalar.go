@@ -56,8 +56,8 @@ var (
 // maxInteger is the largest integer that a browser holds exactly.
 const maxInteger = 1<<53 - 1
 
-// readInteger reads half- or full-width decimal digits; leading zeros are ignored. It refuses an amount that looks like yuan,
-// because the format counts fen.
+// readInteger reads an integer, also in full-width digits or as 1,000 or 1e3, and enforces the minimum and maximum tags. It refuses
+// fractions and amounts in yuan, because the format counts fen. A 0x, 0o or 0b literal is returned without these checks.
 func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	text := foldText(n.Value)
 	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
@@ -109,7 +109,8 @@ func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 	return r.readInteger(n, at)
 }
 
-// readText reads a text as it is written, even if YAML would make a number or a date of it.
+// readText reads a scalar as text, even a number or date, and rewrites full-width variables such as ｛栏目名｝ to {name}. It refuses
+// control characters, unclosed variables, line breaks in one-line fields, and what checkUnquoted refuses.
 func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	text, oneLine := n.Value, at.tag.Get("text") != "lines"
 	if oneLine && n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
@@ -163,7 +164,8 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	return nil
 }
 
-// readEnum reads a value of an enumeration, given by its code or by the word that the screens use. Other texts stay as they are.
+// readEnum returns the code of the enumeration value that text gives by its code or Chinese word. An unknown text is refused if
+// the field has an enum tag, and is otherwise returned unchanged.
 func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valueSlot) (string, error) {
 	var codes []string
 	switch {

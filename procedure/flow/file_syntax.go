@@ -42,7 +42,7 @@ var typos = []typo{
 	{regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `), "$1", "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行"},
 }
 
-// typoIn returns the first typing mistake that a line seems to have, or an empty string.
+// typoIn returns a Chinese message about the first typing mistake that a line of the file seems to have, or "".
 func typoIn(line string) string {
 	if t := findFirst(typos, func(t typo) bool { return t.pattern.MatchString(line) }); t != nil {
 		return t.says
@@ -54,7 +54,7 @@ func lineError(n int, format string, args ...any) error {
 	return unreadableError("第 %d 行：%s。", n, fmt.Sprintf(format, args...))
 }
 
-// isInvisible reports whether the API refuses a character in every text.
+// isInvisible reports whether r is a control (not \n or \t), bidirectional or replacement character, which the API refuses.
 func isInvisible(r rune) bool {
 	return unicode.IsControl(r) && r != '\n' && r != '\t' || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0xfeff ||
 		r >= utf8.RuneError && r <= 0xffff

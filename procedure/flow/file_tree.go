@@ -120,7 +120,7 @@ func fieldFromMembers(all []member) Field {
 	return Field{Name: memberText(all, "name"), Title: memberText(all, "title"), Type: procedure.FieldType(memberText(all, "type")), Places: places}
 }
 
-// collectNames collects the names and the fields of a file, on which the reading of other values depends.
+// collectNames adds to r.names and r.fields the names and form fields declared under n, which reading other values needs.
 func (r *fileReader) collectNames(n *yaml.Node) {
 	if n.Kind == yaml.MappingNode {
 		all, _ := r.readMembers(n, 0) // readValue reports the error
@@ -136,6 +136,7 @@ func (r *fileReader) collectNames(n *yaml.Node) {
 	}
 }
 
+// readValue converts a YAML node to the JSON value for the Go type t, and refuses a node that does not fit t.
 func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

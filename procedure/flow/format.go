@@ -135,7 +135,7 @@ type Clock struct {
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`
 }
 
-// Line is one statement of the order, with exactly one verb. Control passes to the next line unless it names another, which is looked up in its own
+// Line is one step of Definition.Order, with exactly one action. Control passes to the next line unless it names another, which is looked up in its own
 // list and then in the enclosing ones. Nothing jumps into a list, and leaving one ends the lists that run in parallel to it.
 type Line struct {
 	Name string `json:"name,omitempty"`

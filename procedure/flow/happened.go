@@ -34,7 +34,7 @@ func (c *checker) checkPastDateSetting(f Field) {
 	}
 }
 
-// checkPastDate refuses a day in the future, or one before its stage opened.
+// checkPastDate refuses, if f.Happened is set, a future day, a filed day after the filing, or a DuringStage day before the stage.
 func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
 	switch {
@@ -48,8 +48,8 @@ func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	}
 }
 
-// HappenedOn returns a rehearsal's form with the past dates of a stage set to today, and those of earlier stages as in before. If
-// that would change the result of a condition, it returns the form unchanged.
+// HappenedOn returns a rehearsal's form with the stage's Field.Happened dates set to today, the other such dates taken from before,
+// and computed dates updated. If that would change the result of a condition, it returns form unchanged.
 func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before Values) Values {
 	moved := slices.Clone(form)
 	for _, f := range d.Form {

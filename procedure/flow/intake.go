@@ -167,7 +167,7 @@ func (r *formReader) addError(code string, f Field, format string, args ...any) 
 	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
 }
 
-// addValue validates a value and adds it to r.values with its display text. Its findings are discarded unless judged is set.
+// addValue validates v and adds it to r.values with its display text, even if invalid. It keeps the findings only if judged is set.
 func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
@@ -386,7 +386,7 @@ func (f Field) findChoice(title string) *Choice {
 // maxTitle is how long the title of a case is at most, in characters.
 const maxTitle = 80
 
-// File returns the filing of a form, and the title of its case.
+// File converts a form to a filing and returns it with the case's title. It stores nothing and ignores findings: call Check first.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	r, err := i.readForm(ctx, raw, who, now)
 	if err != nil {

@@ -30,7 +30,7 @@ var (
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
 )
 
-// variables returns the variables of all texts but the title.
+// variables returns the names of the {placeholders} in the document's addressee, text and signature; nil for a nil Issue.
 func (i *Issue) variables() []string {
 	if i == nil {
 		return nil
@@ -107,7 +107,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	return letter
 }
 
-// skipDocuments returns the first line from at on that is not a document issued in every case.
+// skipDocuments returns the index of the first line from at on that is not an unconditional `issue` line, at most the last index.
 func skipDocuments(list []Line, at int) int {
 	for at >= 0 && at+1 < len(list) && list[at].Issue != nil && len(list[at].When) == 0 {
 		at++
@@ -115,7 +115,7 @@ func skipDocuments(list []Line, at int) int {
 	return at
 }
 
-// refusalAfterDocuments returns the refusal to which an answer leads once its documents are issued, or nil. from is the first of these lines.
+// refusalAfterDocuments returns the End that refuses the case after the `issue` lines starting at from in one of lists, or nil.
 func refusalAfterDocuments(from *Line, lists ...[]Line) *End {
 	for _, list := range lists {
 		if at := lineIndex(list, from.Name); at >= 0 && isRefusal(list, at) {
@@ -138,6 +138,7 @@ func (d *Definition) issuesDocuments() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Issue != nil })
 }
 
+// checkIssue checks the texts of the document that line l issues, and that it may quote each field and answer that it uses.
 func (c *checker) checkIssue(l Line, in listContext) {
 	i := l.Issue
 	c.requireText(i.Title, "文书的标题", 60)

@@ -39,7 +39,7 @@ func (d *Definition) enclosingLists(line string) []enclosingList {
 	return frames
 }
 
-// areParallel reports whether two lines lie in different lanes of one side.
+// areParallel reports whether the lines named a and b lie in different lanes of the same `side` line.
 func (d *Definition) areParallel(a, b string) bool {
 	ours := d.enclosingLists(a)
 	return len(ours) > 0 && slices.ContainsFunc(d.enclosingLists(b), func(f enclosingList) bool {
@@ -76,7 +76,7 @@ func (d *Definition) Scope(line string) (s procedure.Scope) {
 	return s
 }
 
-// SetAt returns the unit and the period for which a line is being carried out, as far as they have their own sets of fields.
+// SetAt returns the current unit and period of a line, read from values. Each is empty unless fields are stored separately for it.
 func (d *Definition) SetAt(line string, values Values) procedure.Set {
 	s := d.Scope(line)
 	return s.SharedSet(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
@@ -157,7 +157,7 @@ func (d *Definition) Own(stage string, form Values) Values {
 	return own
 }
 
-// dropLaterValues returns known with the lane fields of later stages emptied, as an answer that includes the form requires.
+// dropLaterValues returns known with the lane fields of the stages after stage emptied, for when stage submits its form again.
 func (d *Definition) dropLaterValues(known Values, stage string) Values {
 	if empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) }); empty != nil {
 		return known.With(empty...)
@@ -197,8 +197,8 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 	s.Assumed = s.Assumed.With(facts.Totals...)
 }
 
-// Totals returns the sum of each numeric field over the units or periods of the repeating line l, once l has ended. set is the
-// unit and period for which l itself was carried out.
+// Totals returns the sum of each numeric, non-private field over the units or periods of the finished repeating line l; a total in
+// s.Assumed replaces the sum. set is the unit and period for which l itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
 	for _, f := range d.totalledFields(l) {
 		var sum int64
@@ -268,8 +268,8 @@ func (d *Definition) setColumns(line string) (columns []Field) {
 	return columns
 }
 
-// tableName returns the member of the form that stores the sets of a field: its stage's table, or its own if it is private. No
-// field's name begins with a capital letter.
+// tableName returns the form's key for the table of f's values per unit or period. The table is named after f's stage, or after f
+// if f is private. It cannot collide with a field, since no field's name begins with a capital letter.
 func (f Field) tableName() string {
 	if len(f.Only) > 0 {
 		return procedure.TablePrefix + f.Name
@@ -297,8 +297,8 @@ func (d *Definition) setTables() (tables []Field) {
 	return tables
 }
 
-// addTableHints adds to the layout the widgets of rows nested in the tables, and the stages that may read a whole private table.
-// A stage that runs for each unit may not: its task carries the values of its own set.
+// addTableHints adds layout hints for setTables: to widgets those of nested columns, and to only the stages that may read a whole
+// private table. A stage that runs for each unit may not: its task carries the values of its own unit.
 func (d *Definition) addTableHints(widgets map[string]string, only map[string][]string) {
 	for _, t := range d.setTables() {
 		for _, f := range t.Columns {
@@ -324,6 +324,7 @@ func (d *Definition) laneSourceFields(stage string) []string {
 	return slices.DeleteFunc(d.withSources(d.fieldsAskedAt(stage)), func(name string) bool { return !d.isFiledField(name) })
 }
 
+// compileTables converts setTables, which hold the fields filled in for each unit or period, to procedure.Table values.
 func (d *Definition) compileTables() (all []procedure.Table) {
 	for _, t := range d.setTables() {
 		table := procedure.Table{Name: t.Name, Stage: t.At, Of: d.unitsField(t.At)}

@@ -14,7 +14,7 @@ import (
 type legalRules struct {
 	template *Definition
 	fields   []string // that a fixed test reads, or that must lie a fixed period ahead
-	lines    []string // all that must stay: those with a fixed figure, and those below
+	lines    []string // every line that a copy must keep, including those in the lists below
 	failures []string // lines with a fixed test, which are carried out when a vote has failed
 	votes    []string // the stages that enter the numbers which these read
 	displays []string // notices with a fixed period
@@ -48,6 +48,7 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 	return flaws
 }
 
+// newLegalRules derives from the Fixed marks of the template t the fields and lines that every copy must keep.
 func newLegalRules(t *Definition) *legalRules {
 	w := &legalRules{template: t}
 	add := func(list *[]string, name string) { *list = appendMissing(*list, name) }
@@ -170,8 +171,8 @@ func (c *comparison) checkFieldKept(f Field) {
 	}
 }
 
-// checkChoicesKept requires a test for every choice, such as a quorum for every kind of meeting. A district may have choices that the law
-// does not name only where the template has one.
+// checkChoicesKept checks the choices of mine, the copy of the template's field f, that no legal test names. Each is a flaw unless
+// the template has such a choice too and the copy gives it a quorum test; the lines of these tests are added to c.quorums.
 func (c *comparison) checkChoicesKept(f, mine Field) {
 	var named []string
 	var model []Test

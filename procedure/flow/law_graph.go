@@ -27,7 +27,8 @@ type arc struct {
 	returns  bool // a return or a correction
 }
 
-// newGraph builds the graph. The conditions of the lines in decided read nothing but answers of stages.
+// newGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only answers of
+// stages; every other condition gets an arc for both results.
 func newGraph(d *Definition, decided []string) *graph {
 	g := &graph{d: d, after: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
@@ -161,8 +162,8 @@ type searchResult struct {
 	first map[*vertex]bool
 }
 
-// search returns the vertices reachable without a closed arc, after the line from was carried out, or from the filing if from is
-// empty.
+// search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the filing if from
+// is empty. Beyond the first step it follows no arc for which closed returns true.
 func (g *graph) search(from string, closed func(arc) bool) searchResult {
 	r := searchResult{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
 	visit := func(a arc, first bool) {

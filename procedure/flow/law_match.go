@@ -86,7 +86,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 	return m
 }
 
-// sameVerb reports whether two lines are of the same kind, such as two stages or two notices.
+// sameVerb reports whether both lines are ask, open, show, wait, go or phase lines, both complete the case, or both are neither.
 func sameVerb(l, o *Line) bool {
 	verb := func(l *Line) [7]bool {
 		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l)}
@@ -96,7 +96,7 @@ func sameVerb(l, o *Line) bool {
 
 func completesCase(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
 
-// caption returns the title by which users know a line, without its variables.
+// caption returns the text by which lines of a template and a copy are matched: a title without variables, a register or a kind.
 func caption(l *Line) string {
 	switch {
 	case l.Ask != nil:

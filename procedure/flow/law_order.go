@@ -51,8 +51,7 @@ func (c *comparison) checkOrderKept() {
 	o.checkNoFalseSuccess()
 }
 
-// countingStages returns the stages that count heads: the votes, and the template's other ways of deciding, such as a
-// consultation.
+// countingStages returns the template's stages that enter a number of people to decide on: votes, consultations and the like.
 func (o orderCheck) countingStages() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
@@ -88,17 +87,16 @@ func (g *graph) searchAvoiding(from string, guard []string, returns bool) search
 	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
 }
 
-// searchWithoutTest returns the vertices reachable after the line from without passing the conditional jump test, and without
-// taking any of the conditional jumps in all. So the order of those jumps does not matter.
+// searchWithoutTest returns the vertices reachable after the line from without passing the line named test or taking any of the
+// conditional jumps in all, whose order thus does not matter. It follows returns and corrections only if from is empty.
 func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
 	return g.search(from, func(a arc) bool {
 		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
 	})
 }
 
-// checkRule reports whether the copy obeys one rule of order: after the rule's origin and without passing its guard, the copy
-// reaches no end, vote or display that the template does not. Otherwise it adds a flaw. from and guard are the rule's lines in the
-// copy.
+// checkRule reports whether the copy obeys r, and adds a flaw if not: after the line from, and without passing a line in guard, the
+// copy must reach no end, phase, vote or notice that the template does not. from and guard are r's lines under the copy's names.
 func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
@@ -136,7 +134,8 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	return true
 }
 
-// reportBypass reports a path that avoids a guard, at its first jump that the template does not have.
+// reportBypass adds a flaw that path reaches the line to without passing a line in guard, located at the path's first jump that
+// the template lacks. failed says that the path starts at a failed vote or quorum.
 func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bool) {
 	o.locateAtLine(*to)
 	for _, a := range path {
@@ -245,7 +244,7 @@ func (o orderCheck) checkHandoverEnds() {
 // successWords matches the usual words for a vote that has passed.
 var successWords = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
 
-// checkNoFalseSuccess refuses a notice of success between a failed test and the next meeting.
+// checkNoFalseSuccess adds a flaw for a notice that says a vote has passed but lies between a failed vote and the next meeting.
 func (o orderCheck) checkNoFalseSuccess() {
 	anew := o.names.translateLines(o.countingStages())
 	for _, s := range o.meetings {

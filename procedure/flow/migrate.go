@@ -123,7 +123,7 @@ func (m *migrator) requireFields(stage string) {
 	}
 }
 
-// mentions reports whether anything but the title refers to a field. It searches the text, so that it also finds constructs added later.
+// mentions reports whether d refers to a field outside the case title. It searches d's JSON, so it finds future constructs too.
 func (d *Definition) mentions(field string) bool {
 	rest := *d
 	rest.Title, rest.Form = "", slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Name == field })
@@ -208,7 +208,8 @@ func mustMarshal(v any) []byte {
 // equalJSON compares two parts of definitions as they are stored, where an empty list equals a missing one.
 func equalJSON[T any](a, b T) bool { return bytes.Equal(mustMarshal(a), mustMarshal(b)) }
 
-// CleanupOf is Cleanup for the rows in a case's event log. versions are those that the case may have had, its present one first.
+// CleanupOf returns the register states to set when a case that wrote rows ends (see Definition.Cleanup). versions are those that
+// the case may have had, its present one first. A row that no version wrote, or whose fields the present one lacks, is skipped.
 func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cleanup {
 	if len(versions) == 0 {
 		return procedure.Cleanup{}

@@ -65,7 +65,7 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 	return fit, nil
 }
 
-// isNewlyComputed reports whether a field may have a value where the old version computed none.
+// isNewlyComputed reports whether f is computed, and is new (old is nil) or has another formula or condition than old.
 func (f Field) isNewlyComputed(old *Field) bool {
 	return f.Computed != nil && (old == nil || !equalJSON(old.Computed, f.Computed) || !equalJSON(old.When, f.When))
 }
@@ -135,8 +135,8 @@ func (f Field) comparablePart() Field {
 	return f
 }
 
-// acceptsStoredNumber reports whether a stored number is within the new bounds. The checker has proven the order only for such
-// numbers.
+// acceptsStoredNumber reports whether v is within the bounds of f, the new version of old; the order was checked only for such
+// numbers. It is true for a new field or a non-number, and ignores an unchanged Within bound.
 func (f Field) acceptsStoredNumber(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
 	if old == nil || err != nil || !f.isNumeric() {

@@ -168,7 +168,8 @@ func (r *migrationWalk) recordClockActs(acts ...Act) {
 	}
 }
 
-// pastAnswer returns the answer that a stage gave, and refuses the migration if the new version does not allow it.
+// pastAnswer returns a passed stage's answer, or refuses the migration if the new version forbids it. It marks the stage's clock
+// as started, and adds a note if the holders have changed.
 func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	result := Result{Answer: procedure.Answer(r.track.Walk.Known.Get(old.Name).Is)}
 	r.recordClockActs(Act{Do: Start, Clock: line.Ask.On})
@@ -193,7 +194,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	return result
 }
 
-// checkAnswer refuses if an answer that was given could not be given in the same way under the new version.
+// checkAnswer refuses the migration if the new line forbids the given answer, or needs an assignee or field that the case lacks.
 func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	was, is := old.Ask.Answer(code), line.Ask.Answer(code)
 	if was == nil { // of an added signer
@@ -213,7 +214,7 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	}
 }
 
-// noteUnchangedWait notes that a display or a wait which has begun keeps its length.
+// noteUnchangedWait adds a note that a begun display or wait keeps its dates, if the new version changes its period.
 func (r *migrationWalk) noteUnchangedWait(old, line Line) {
 	if !equalJSON(r.old.periodsOf(old), r.next.periodsOf(line)) {
 		r.addNote("%s已经开始或者结束，起止日期不变", r.old.displayName(old.Name))
@@ -379,8 +380,7 @@ func (l Line) kind() string {
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
-// isIncidental reports whether a line neither decides anything nor has a period. A migration skips such a line before the
-// position.
+// isIncidental reports whether a line neither decides anything nor has a period. A migration does not require that it was run.
 func (l Line) isIncidental() bool {
 	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
 }

@@ -50,8 +50,7 @@ func (d *Definition) segmentNear(line string) (segment string) {
 	return segment
 }
 
-// Decision maps a linked case's final state to the answer that the order sees. decided is false if it ended without a decision on the
-// matter.
+// Decision maps a linked case's outcome to Completed or Rejected. decided is false if nobody decided it, or its vote was void.
 func Decision(o procedure.Outcome) (answer procedure.CaseState, decided bool) {
 	end := o.State
 	if o.Vote != nil && o.Vote.Void {

@@ -70,7 +70,7 @@ func (d *Definition) ReadsWinners(line string) bool {
 	return slices.Contains(d.usedNames(), line+figureWinners)
 }
 
-// Figures returns the result of the vote or election that a line has opened as values for later lines, named <line>.<figure>.
+// Figures returns r and the winners' names as values named <line>.<figure>. An empty text becomes a placeholder with its title.
 func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 	number := func(n int64) string { return strconv.FormatInt(n, 10) }
 	known := map[string]string{figureAll: number(r.All), figureCast: number(r.Cast), figureAgreed: number(r.Agreed), figureSeated: number(r.Seated),
@@ -85,7 +85,7 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 	return values
 }
 
-// Vote returns the result with which the linked case of a step ends in a rehearsal.
+// Vote returns the vote counts that this rehearsal step assumes for its linked case; missing counts are 0.
 func (s Step) Vote() *procedure.VoteResult {
 	number := func(name string) int64 { return max(0, s.Learnt.Get(s.Line+name).number()) }
 	return &procedure.VoteResult{All: number(figureAll), Cast: number(figureCast), Agreed: number(figureAgreed), Seated: number(figureSeated)}

@@ -18,7 +18,7 @@ import (
 // FileChild is the answer with which a post files a linked case.
 const FileChild procedure.Answer = "file"
 
-// Name returns what people call the step.
+// Name returns the title of the line that opens a linked case, or else a default: 表决, 选举 or 子办件.
 func (o Open) Name() string {
 	return cmp.Or(o.Title, map[procedure.Kind]string{voteKind: "表决", electionKind: "选举"}[o.Kind], "子办件")
 }
@@ -120,7 +120,7 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 	}
 }
 
-// Openers are the posts in whose name a line files its case.
+// Openers returns the posts that may file the linked case of o: the one that o names, or else those that may file the parent.
 func (d *Definition) Openers(o Open) []procedure.Role {
 	if o.Who != nil {
 		return []procedure.Role{o.Who.Role}
@@ -137,8 +137,8 @@ func (c *checker) checkWrittenText(text string, theirs childField) {
 	}
 }
 
-// UntypableFields returns the fields of a child that cannot be filled in at the parent's task: all who see the parent read that answer, and
-// its attachments belong to the parent.
+// UntypableFields returns the child's private and attachment fields. They cannot be filled in at the parent's task, because all
+// who see the parent read that answer, and its attachments belong to the parent.
 func UntypableFields(child procedure.Procedure) []string {
 	private, _ := child.Private() // a layout that cannot be read has none
 	var names []string
@@ -151,8 +151,8 @@ func UntypableFields(child procedure.Procedure) []string {
 	return names
 }
 
-// GivenFields returns the fields of a child's form that the parent supplies and the post cannot change. A text that is too long
-// for the child is left to the post to shorten. unitName returns the name of a unit by its code.
+// GivenFields returns the child's fields that the filing post cannot edit: those set in form, and UntypableFields. It omits a text
+// that is too long for the child, which the post must shorten. unitName returns the name of a unit by its code.
 func GivenFields(child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string) (given []procedure.GivenField) {
 	fields := childFields(child)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
@@ -238,7 +238,7 @@ func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""
 }
 
-// isKeptBy reports whether a copy keeps what the law fixes of a template's line: the procedure and its constants.
+// isKeptBy reports whether mine, a copy of the template's o, has o's procedure and constants. It is true unless o is Fixed.
 func (o *Open) isKeptBy(mine *Open) bool {
 	if o == nil || !o.Fixed {
 		return true

@@ -81,7 +81,7 @@ func (d *Definition) Classify(raw []byte) Class {
 	return Class{values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet), d.IsUrgent(values)}
 }
 
-// ReopenedForm returns the form of the case that reopens another.
+// ReopenedForm returns the form that reopens case number: the filed fields of its form old, the reopening mark and the reason.
 func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMessage, error) {
 	var was map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {

@@ -23,8 +23,8 @@ func (l Line) objectionStage() string {
 	return l.Show.Objections
 }
 
-// indexAfterDisplay returns the index of the line after a display that takes objections. Without objections their stage is
-// skipped.
+// indexAfterDisplay returns the index of the line to run after the display list[at]: its objection stage if result is Opposed,
+// and otherwise the next line that is not that stage.
 func indexAfterDisplay(list []Line, at int, result procedure.Answer) int {
 	stage := lineIndex(list, list[at].objectionStage())
 	switch {
@@ -100,7 +100,7 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	}
 }
 
-// exploreDisplay calls after for both results of a display that takes objections.
+// exploreDisplay extends the path t by the display l, once Unopposed and once Opposed, and calls after with each path.
 func (e *explorer) exploreDisplay(l Line, t trail, after func(trail, Result)) {
 	for n, result := range []procedure.Answer{Unopposed, Opposed} {
 		r := Result{Answer: result}

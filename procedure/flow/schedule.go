@@ -43,13 +43,13 @@ func (c Cycle) months() int { return map[Cycle]int{Monthly: 1, Quarterly: 3, Yea
 
 // Occurrence is one period of a schedule.
 type Occurrence struct {
-	First       calendar.Date `json:"-"` // of the period
+	First       calendar.Date `json:"-"` // the first day of the period
 	Day         calendar.Date `json:"day" doc:"on which its cases are filed"`
 	Period      string        `json:"period" doc:"that they are about"`
 	Provisional bool          `json:"provisional,omitempty" doc:"the holidays of that year are not known yet"`
 }
 
-// occurrence returns the period that lies n periods after that of a day.
+// occurrence returns the period, with its filing day, that lies n periods after the one which contains the date of.
 func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) Occurrence {
 	months := s.Every.months()
 	first := calendar.Date{Year: of.Year, Month: time.Month((int(of.Month)-1)/months*months + 1), Day: 1}.AddMonths(n * months)
@@ -65,7 +65,7 @@ func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) O
 	return o
 }
 
-// Latest returns the last period whose day has come.
+// Latest returns the last period whose filing day is today or earlier.
 func (s *Schedule) Latest(cal *calendar.Calendar, today calendar.Date) Occurrence {
 	for n := 0; ; n-- {
 		if o := s.occurrence(cal, today, n); !o.Day.After(today) {
@@ -74,7 +74,7 @@ func (s *Schedule) Latest(cal *calendar.Calendar, today calendar.Date) Occurrenc
 	}
 }
 
-// Next returns the next periods whose day is today or later.
+// Next returns the first count periods whose filing day is today or later.
 func (s *Schedule) Next(cal *calendar.Calendar, today calendar.Date, count int) []Occurrence {
 	last := s.Latest(cal, today.AddDays(-1))
 	next := make([]Occurrence, count)
@@ -89,7 +89,7 @@ func (s *Schedule) Valid() bool {
 	return s != nil && s.Every.months() > 0 && s.Month >= 0 && s.Month <= s.Every.months() && s.Day >= 1 && s.Day <= 31
 }
 
-// Form returns the application of a unit in a period.
+// Form returns the form of a scheduled filing: the name of the period o and the unit, by field name.
 func (s *Schedule) Form(o Occurrence, unit string) map[string]string {
 	return map[string]string{s.PeriodField: o.Period, s.UnitField: unit}
 }

@@ -45,7 +45,7 @@ func (a Answer) isConsent() bool {
 		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
 }
 
-// isDecision reports whether a line is a stage at which a person has a choice to make.
+// isDecision reports whether a person decides at a line: the stage has several answers, allows a return, or asks for consent.
 func isDecision(l *Line) bool {
 	return isHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].isConsent())
 }
@@ -65,6 +65,7 @@ type routes struct {
 	after  map[*Line]*Line
 }
 
+// newRoutes returns the graph of d's lines for finding where the answers of the stage own lead in a case with these values.
 func newRoutes(d *Definition, own *Line, values Values) *routes {
 	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
 	g.linkSuccessors(d.Order, nil)
@@ -105,8 +106,8 @@ func (g *routes) targetsOf(from *Line, a Answer) []*Line {
 	})
 }
 
-// reachableAfter returns the lines that can be carried out after an answer of the stage. It stops at the stage itself and at
-// lines for which stops is true.
+// reachableAfter returns the lines that can be carried out after the answer a to the stage g.own. It includes, but does not go
+// past, that stage and the lines for which stops is true.
 func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Line) {
 	values := g.values.With(Value{Name: g.own.Name, Is: string(a.Answer)})
 	seen := map[*Line]bool{nil: true}

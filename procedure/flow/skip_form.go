@@ -2,7 +2,7 @@ package flow
 
 import "slices"
 
-// warnAboutNeedlessFields warns of a refusal or a request for more time that cannot be given without an amount or a number.
+// warnAboutNeedlessFields warns of a refusal, a detour or an extension that cannot be given without filling in a number.
 func (c *checker) warnAboutNeedlessFields() {
 	kit := c.d.Procedure()
 	for _, l := range c.d.Lines() {

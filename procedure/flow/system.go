@@ -8,7 +8,7 @@ import (
 
 // Stages that another system answers. It reports facts and results; people decide.
 
-// compileAwaited describes the answers and fields of a stage to the external system that answers it.
+// compileAwaited returns the answers and fields that an external system may send for the stage l.
 func (d *Definition) compileAwaited(l Line) procedure.Awaited {
 	a := procedure.Awaited{Step: l.Name, Title: l.Ask.Title}
 	for _, answer := range l.Ask.Answers {
@@ -22,8 +22,8 @@ func (d *Definition) compileAwaited(l Line) procedure.Awaited {
 	return a
 }
 
-// checkSystem refuses to migrate a case that has reached a line of another system, if the next version names a different system there, or
-// would not understand the answers that this one has been told to give.
+// checkSystem refuses the migration if the new version replaces the external system of the line reached, or no longer accepts the
+// answers and fields that this system was told to send.
 func (m *migrator) checkSystem(reached Line) {
 	system := reached.connectionName()
 	for _, old := range m.old.Lines() {

@@ -62,7 +62,7 @@ func (l Line) clockActs() (all []Act) {
 	return all
 }
 
-// neededNames returns the names whose values a line uses outside its tests.
+// neededNames returns the fields and variables that a line reads outside its conditions: for its assignee, dates and texts.
 func (l Line) neededNames() (names []string) {
 	at := func(w Who) {
 		if !isBuiltInPlace(w.At) {
@@ -101,7 +101,7 @@ func (d *Definition) namesRead(l Line) []string {
 	return slices.Concat(l.neededNames(), d.documentInputs(l), namesIn(d.testsOf(l)...))
 }
 
-// usedNames returns all names whose values the order reads.
+// usedNames returns the fields and variables that any line reads; if forms can be corrected, also those watched for changes.
 func (d *Definition) usedNames() (names []string) {
 	for _, l := range d.Lines() {
 		names = append(names, d.namesRead(*l)...)

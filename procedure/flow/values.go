@@ -79,7 +79,7 @@ func (vs Values) meetsIgnoringNot(t Test) bool {
 	return v.Is != "" && (slices.Contains(t.Is, v.Is) || v.Group != "" && slices.Contains(t.Is, v.Group))
 }
 
-// Period returns the first period whose tests hold.
+// Period returns the first of the given periods whose conditions hold for these values. It panics if none does.
 func (vs Values) Period(of []Period) Period {
 	return of[slices.IndexFunc(of, func(p Period) bool { return vs.Hold(p.When) })] // the last has none
 }

@@ -8,8 +8,8 @@ const Format = 3
 // IsReadableFormat reports whether this program knows a format.
 func IsReadableFormat(format int) bool { return format >= 1 && format <= Format }
 
-// NeededFormat is the earliest format that can express a definition. It is stored with that one, so that an older worker runs what it can,
-// and refuses the rest.
+// NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
+// worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
 	if d.usesSystems() {
 		return 3

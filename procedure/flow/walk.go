@@ -33,8 +33,8 @@ type Result struct {
 // IsOver reports whether a list has ended or was left.
 func (w Walk) IsOver(list []Line) bool { return w.Out != "" || w.At >= len(list) }
 
-// Next returns the walk after its current line has ended, and the clock operations on the way, provided that no value has changed.
-// Checker and workflow call it through Advance.
+// Next returns the walk after its current line has ended with r, and the clock operations to apply. It ignores corrected values;
+// the checker and the workflow call it through Advance, which handles them.
 func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	line, to := list[w.At], r.Go
 	w.Known = w.Known.With(r.Learnt...)
@@ -109,8 +109,8 @@ func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
 	return to, acts
 }
 
-// hasDetour reports whether an answer is marked Aside. The stage's period then outlasts a round, as a clock with the stage's
-// name.
+// hasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The period is
+// then a clock with the stage's name.
 func (s *Stage) hasDetour() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }

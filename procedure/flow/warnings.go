@@ -64,7 +64,7 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	}
 }
 
-// warnAboutBlockedPeriods warns of a stage at which one silent unit holds up the next period of all others.
+// warnAboutBlockedPeriods warns of a recurring stage at which one unit that does not answer delays the next repetition for all.
 func (c *checker) warnAboutBlockedPeriods(l Line) {
 	frames := c.d.enclosingLists(l.Name)
 	every := slices.IndexFunc(frames, func(f enclosingList) bool { return f.line.Every != nil && f.line.Every.Times > 1 })

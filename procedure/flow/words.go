@@ -21,7 +21,7 @@ type Wording struct {
 	Answers []string `json:"answers" doc:"of a stage, with where each leads"`
 }
 
-// Words describes the order in Chinese, line by line.
+// Words returns a numbered Chinese description of each line of the definition, including nested lines.
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {

@@ -22,7 +22,7 @@ type tally struct {
 	field     string // the form field that pending or fault refers to
 }
 
-// electedMembers returns the members of the new committee, by the votes and the street's ruling.
+// electedMembers returns the elected names. If the street's ruling is Agree, a majority of those present suffices.
 func (f Form) electedMembers(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.countVotes(figures, f.Due)
 	if ruling == procedure.Agree {
@@ -88,7 +88,7 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	return c.tally
 }
 
-// openSeats returns how many seats are unfilled under both readings of the majority.
+// openSeats returns how many seats stay unfilled even if a majority of those present, rather than of all members, elects.
 func (c *counter) openSeats() int64 {
 	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
 }

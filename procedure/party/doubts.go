@@ -25,7 +25,7 @@ func (m Meeting) findDoubts() (found []string) {
 	return found
 }
 
-// checkDoubts asks for the explanation of implausible counts.
+// checkDoubts adds a doubt about implausible counts, or only a warning if the form explains them.
 func (k *checker) checkDoubts() {
 	found := strings.Join(k.form.findDoubts(), "；")
 	switch {

@@ -70,7 +70,7 @@ type Facts struct {
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 }
 
-// RulingStage returns the stage Base adapted to the meeting's result, and what the street is asked there.
+// RulingStage returns the stage Base, where the street rules if a majority of those present elects, and its task's subject.
 func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 	stage = Base
 	if f.Due == 0 { // facts of an earlier release

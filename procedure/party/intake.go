@@ -55,7 +55,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// proposeVotes lists the candidates on a sheet that is still empty.
+// proposeVotes suggests one blank row for each candidate in the form field votes. It returns nil if the field has rows.
 func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	if len(f.Votes) > 0 || len(f.People) == 0 {
 		return nil
@@ -63,7 +63,7 @@ func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	return map[string]any{"votes": blankVotes(strokes.Sorted(f.People))}
 }
 
-// proposeRunoff lists those who are tied on a sheet that is still empty.
+// proposeRunoff suggests one blank row for each tied candidate in the form field again. It returns nil if the field has rows.
 func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	if len(f.Again) > 0 {
 		return nil
@@ -94,7 +94,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 func (f Form) electingCommunity(filer string) string { return cmp.Or(f.Community, filer) }
 
 // checkMayStart returns the findings that block a new election: only the community or its street may open it, and only one runs at
-// a time. It claims the community.
+// a time. It calls procedure.ClaimUnit, so that two concurrent filings for a community cannot both pass.
 func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
 	home := f.electingCommunity(who.Actor.Unit)
 	if home != who.Actor.Unit {
@@ -167,7 +167,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	return filing, facts.Title, err
 }
 
-// Facts returns what the workflow decides on.
+// Facts counts the form's votes and returns the facts for the workflow. community is the community's name, and code its unit code.
 func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {

@@ -82,7 +82,7 @@ func (k *checker) checkMeetingDate() {
 	}
 }
 
-// checkSheetNames compares the sheet with the approved candidates: one who is left out has no votes, and anybody else was written in.
+// checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected or tied write-in.
 func (k *checker) checkSheetNames(t tally) {
 	named := procedure.Map(k.form.Votes, func(v Vote) string { return v.Name })
 	for _, name := range k.form.People {

@@ -48,6 +48,7 @@ var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate
 
 func basis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
+// newSpan returns a period whose length, in unit, is the rule pack's figure with the given key.
 func newSpan(figure string, unit calendar.Unit) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: unit}
 }

@@ -50,7 +50,7 @@ func (a Agency) matchingAgents(agents []procedure.Person) []procedure.Person {
 	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool { return !identity.SameName(p.Name, a.Agent) })
 }
 
-// loadMandate returns the mandate of the form's agent, or nil if the form names none or the agent has left the post.
+// loadMandate returns the mandate of the form's agent, or nil unless exactly one holder of the street's agent post has that name.
 func (i intake) loadMandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
 	agents, err := i.listAgents(ctx, f.Agency, street, today)
 	agents = f.Agency.matchingAgents(agents)
@@ -115,7 +115,7 @@ func (k *checker) checkAgencyTerms() {
 	}
 }
 
-// checkAgentAccount checks that the form's agent is exactly one holder of the street's agent post. It only warns if none is named.
+// checkAgentAccount blocks an agent's name unless exactly one holder of the agent post has it. A missing name at most warns.
 func (k *checker) checkAgentAccount() {
 	names := procedure.Map(k.Agents, func(p procedure.Person) string { return p.Name })
 	a := k.form.Agency

@@ -101,7 +101,7 @@ func (k *checker) openingProposals() map[string]any {
 	return map[string]any{"bidders": k.biddersFromOnlineOffers()}
 }
 
-// deriveOpening completes the bidders, and clears the final prices of an earlier round.
+// deriveOpening runs completeBidders, and returns the fields to store: the changed bidders, and nil for earlier final prices.
 func (k *checker) deriveOpening() map[string]any {
 	derived := map[string]any{"final_day": nil, "final_at": nil, "final_paper": nil, "final_round": nil, "final_record": nil}
 	if rows := k.completeBidders(); rows != nil {
@@ -110,7 +110,7 @@ func (k *checker) deriveOpening() map[string]any {
 	return derived
 }
 
-// checkOpening checks the list of bidders against the sealed offers.
+// checkOpening checks the opening record: its day, each bidder's qualification and online offer, and the number of suppliers.
 func (k *checker) checkOpening() {
 	f := k.form
 	if k.Today.Before(f.Open) {

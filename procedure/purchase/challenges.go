@@ -39,8 +39,8 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 	return laterOf(day, planned), nil
 }
 
-// resultChallengeEnd is the last day on which the result can be challenged: below the limit, the last day of its display. It is zero until
-// the result is announced.
+// resultChallengeEnd returns the last day for challenging the result, or zero until it is announced. For a purchase below the
+// procurement limit, that is the last day of the result's display.
 func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
 	announced, done := s.Days[Result]
 	if !done {
@@ -54,8 +54,8 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	return day
 }
 
-// RefusedAnswers refuses a signing on an unlawful result or with a timely 质疑 unanswered, and the renewal of a failed contract.
-// The workflow holds the signing too, but only for challenges that have signalled it.
+// RefusedAnswers returns the answers that a stage must refuse now, with the reasons: signing after an unlawful result or an
+// unanswered timely 质疑 (the workflow waits only for those that signalled it), and renewing a failed contract.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
@@ -80,7 +80,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
-// refuseUnlawfulAward returns an error if the report does not support the announced result. Earlier releases allowed that.
+// refuseUnlawfulAward returns an error if the announced winner has no valid offer, or too few are valid, as old releases allowed.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"

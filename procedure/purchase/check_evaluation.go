@@ -208,7 +208,7 @@ func (k *checker) checkOffer(o Offer, b Bidder) {
 	}
 }
 
-// checkLowOffers blocks an abnormally low offer that has no explanation, and reports whether it blocked nothing.
+// checkLowOffers blocks the first abnormally low offer that has no explanation, and reports whether it blocked nothing.
 func (k *checker) checkLowOffers() bool {
 	low, err := k.form.lowOffers(k.rule)
 	k.blockOnRuleError("offers", err)
@@ -224,7 +224,7 @@ func (k *checker) checkLowOffers() bool {
 	return true
 }
 
-// offerProposals lists the qualified bidders, with their prices where these cannot be negotiated.
+// offerProposals suggests a report row for each qualified bidder that has not withdrawn, with its fixed or final price and verdict.
 func (k *checker) offerProposals() []map[string]any {
 	offers := []map[string]any{}
 	for _, b := range k.form.Bidders {

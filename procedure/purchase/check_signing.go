@@ -10,7 +10,8 @@ import (
 
 const lawContractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
 
-// checkTermAfterNotice blocks a service that begins before the notice, and warns if it begins before the planned signing.
+// checkTermAfterNotice blocks a service that does not begin after both notice and today, and warns if it begins before the planned
+// signing. chosen holds the days that the user has fixed, by step of the plan.
 func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := k.form
 	notice = laterOf(notice, k.Today)
@@ -130,7 +131,7 @@ func (k *checker) checkSigningDay() {
 	}
 }
 
-// checkChangedTerm lets the announced term move or shrink, but not grow: suppliers priced its length.
+// checkChangedTerm blocks a service term longer than announced, as suppliers priced its length, or postponed by a year or more.
 func (k *checker) checkChangedTerm() {
 	f, announced := k.form, k.Stored
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {

@@ -45,7 +45,7 @@ func (k *checker) checkNeed() {
 	k.checkCommonTerms()
 }
 
-// currentPlan returns the schedule, counted from the day of the notice or else from today, and whether it could be made.
+// currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen fixes days by step.
 func (k *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
 	start := cmp.Or(k.Days[Start], k.Today)
 	p, err := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
@@ -112,8 +112,8 @@ func (k *checker) checkClosing() {
 	}
 }
 
-// deriveChange keeps the published closing hour if the correction has none, and writes a correction of the need into the need. It adds no
-// deduction for consortia by itself.
+// deriveChange returns the fields to store with a correction of the invitation: the closing hour (the published one if none is
+// entered), the corrected text of the requirements, and the deduction for consortia, for which it assumes no default.
 func (k *checker) deriveChange() map[string]any {
 	k.form.OpenAt = cmp.Or(k.form.OpenAt, k.Stored.OpenAt)
 	need, _ := k.form.correctedNeed(k.Today)
@@ -172,7 +172,7 @@ func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 	}
 }
 
-// againProposals proposes a reason for reserving nothing if the previous round had too few small firms.
+// restartProposals suggests a reason for reserving no share for small firms, if too few of them bid in the previous round.
 func (k *checker) againProposals() map[string]any {
 	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
 		return nil

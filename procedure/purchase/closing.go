@@ -58,7 +58,7 @@ func (f Facts) Closes() time.Time { return atHour(f.Open, f.OpenAt) }
 // ClosingText states when offers close.
 func (f Facts) ClosingText() string { return ClosingText(f.Open, f.OpenAt) }
 
-// checkHour checks a typed time of day, and reports whether it can be read.
+// checkHour blocks an unreadable time of day and warns of one before 07:00. It reports whether the time can be read.
 func (k *checker) checkHour(field, typed string) bool {
 	hour, ok := parseHour(typed)
 	switch {
@@ -70,7 +70,7 @@ func (k *checker) checkHour(field, typed string) bool {
 	return ok
 }
 
-// checkClosingHour checks the hour of a notice. earliest is the first day on which offers may close.
+// checkClosingHour runs checkHour on the closing hour, and adds a hint if offers close on earliest, the first day that the law allows.
 func (k *checker) checkClosingHour(earliest calendar.Date) {
 	f := k.form
 	if f.OpenAt != "" && k.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {

@@ -16,7 +16,7 @@ import (
 // AdmitsConsortia reports whether a consortium (联合体) may bid. It may unless the notice says no (财政部令第87号 art. 19).
 func (f Form) AdmitsConsortia() bool { return !f.NoConsortia }
 
-// Label names a bidder: a consortium with all its members.
+// Label returns the bidder's display name; for a consortium, the name lists all members.
 func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members) }
 
 func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
@@ -45,7 +45,7 @@ func (f Form) deductsForConsortia() bool {
 	return f.isCompetitive() && f.Reserve == KeptOpen && f.AdmitsConsortia()
 }
 
-// consortiumRate is the published deduction for a consortium with small firms, in percent. Earlier releases published none.
+// consortiumRate returns the published price deduction for consortia with small firms, in percent; 0 if none applies or was published.
 func (f Form) consortiumRate() int64 {
 	if !f.deductsForConsortia() {
 		return 0
@@ -53,7 +53,7 @@ func (f Form) consortiumRate() int64 {
 	return f.ConsortiumDeduction
 }
 
-// consortiumRateToPublish returns the deduction for a notice: the one entered, else the stored one, else usual.
+// consortiumRateToPublish returns the price deduction for consortia: the one entered, else stored, else usual; 0 if none applies.
 func (k *checker) consortiumRateToPublish(usual int64) int64 {
 	if !k.form.deductsForConsortia() {
 		return 0
@@ -159,7 +159,7 @@ func (b Bidder) withLead() Bidder {
 	return b
 }
 
-// isSecondBid reports whether a row is a paper bid of a firm that another row records with its sealed offer.
+// isSecondBid reports whether b is a further, paper bid: its members differ from sealed's, which another row of its firm matches.
 func (k *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(k.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)

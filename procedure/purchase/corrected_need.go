@@ -9,8 +9,8 @@ import (
 	"gongzhi/calendar"
 )
 
-// correctedNeed returns the need with the correction appended, so that later notices and documents include it. If the correction
-// does not quote the need or makes it too long, need is empty and whyNot may hold a warning.
+// correctedNeed returns the statement of requirements (Need) with the correction appended, for later notices and documents.
+// If the correction does not quote it or makes it too long, need is empty and whyNot may hold a warning.
 func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	was := oneLine(f.ChangeWas)
 	need = fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))

@@ -15,8 +15,8 @@ var Correction = NewCorrectionStage("履约", []string{"checked"}, "改动记入
 	WaitService, procedure.WaitRemedy, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name,
 	TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name)
 
-// NewCorrectionStage returns the amendment in which a case records corrections of its contract ledger. Its answer is Publish,
-// whose event always copies the ledger's text.
+// NewCorrectionStage returns the amendment that records corrections of the contract ledger (Publish) or defers them (Abandon).
+// asks are its form fields, after is the text on the effect of Publish, and during are the stages and waits that allow it.
 func NewCorrectionStage(segment string, asks []string, after string, during ...string) procedure.Stage {
 	return procedure.Stage{Name: purchasing.CorrectionStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
@@ -28,8 +28,8 @@ func NewCorrectionStage(segment string, asks []string, after string, during ...s
 		Amends: &procedure.Amendment{During: during, Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
 }
 
-// SettleCorrections returns, for the correction stage, the text of the ledger corrections that the case has not recorded, or blocks
-// that stage if there are none. It blocks any other stage while there are some, and otherwise returns nil.
+// SettleCorrections decides by the ledger corrections that the case has not recorded. For the correction stage it returns their
+// text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
 	for _, c := range purchasing.UnrecordedCorrections(book, h) {
@@ -46,7 +46,7 @@ func SettleCorrections(h procedure.History, stage string, book *purchasing.Contr
 	return nil
 }
 
-// TakenOver reports which ledger entries of a milestone the case has already recorded.
+// TakenOver reports whether the case has recorded m as assessed, accepted and paid, and has passed termination and final account.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -60,7 +60,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// correctionProposals proposes the acceptance items as the amendment will record them.
+// correctionProposals returns the ledger's acceptance items as the suggested value of the form field "checked", or nil if none.
 func (k *checker) correctionProposals() map[string]any {
 	if checked := k.deriveCorrection()["checked"]; checked != nil {
 		return map[string]any{"checked": checked}
@@ -68,7 +68,7 @@ func (k *checker) correctionProposals() map[string]any {
 	return nil
 }
 
-// deriveCorrection returns the fields that the amendment writes: the items of the part that was accepted last, and what its notice says.
+// deriveCorrection returns the form fields that a correction takes from the ledger: the last acceptance, and the notice's text.
 func (k *checker) deriveCorrection() map[string]any {
 	f, book := k.Stored, k.Book
 	if book == nil {

@@ -142,6 +142,7 @@ func (d *discloser) addAward(n *purchasing.Notice, f Form, result Announcement) 
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
 }
 
+// addInvitationFacts sets n's step, and copies the purchase's subject, method, budget, dates and lots from the form into n.
 func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
 	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.serviceTerm()
 	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
@@ -153,8 +154,8 @@ func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
 	}
 }
 
-// addEvaluationTerms adds the scoring rules to n, and to a correction its changes since d.invited, which it then updates. Contacts
-// are omitted: they name people.
+// addEvaluationTerms adds the scoring rules and the award criterion to n. If n is a correction, it also adds the changes since
+// d.invited, except for contacts, which name people. It then stores f in d.invited.
 func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 	n.Criteria = f.publishedScoringText(d.state)
 	if isScored(f.Channel) {

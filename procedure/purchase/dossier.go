@@ -48,13 +48,14 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	return b.dossier, err
 }
 
-// actAt returns the act recorded by an event at a stage, with the form in force then.
+// actAt returns the time of event m with the given stage and round, and the form as it was at that event.
 func (b *dossierBuilder) actAt(m procedure.Moment, stage procedure.Stage, round int) (actWithForm, error) {
 	f, err := b.FormAt(m)
 	return actWithForm{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
 }
 
-// addRound adds the documents, the opening and the evaluation of round no. The last two remain true when the round has failed.
+// addRound adds round no to the dossier: its solicitation documents, unless the buyer uploaded them, its opening and its
+// evaluation. If the round has failed, only the solicitation documents are marked void.
 func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) error {
 	for _, version := range round.Versions {
 		if purchasing.RequiredUpload(b.State.History, Invitation.Name, version.Moment) {
@@ -88,7 +89,7 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 	return b.addEvaluation(ctx, o)
 }
 
-// addAwards adds the announced results and the signed contracts, without those whose text is the buyer's own.
+// addAwards adds the announced results and the signed contracts to the dossier. It skips contracts that the buyer uploaded.
 func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	for _, result := range b.State.Results {
 		o, err := b.actAt(result.Moment, Notice, result.Round)
@@ -117,7 +118,7 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	return nil
 }
 
-// voidMark returns the text that marks a void award or contract. A round that ends after its award does so because of a remedy.
+// voidMark returns the text printed on a void award or contract, or "". It words the end of a round as an upheld challenge.
 func voidMark(v Voiding) string {
 	if v.Cause == roundEnded {
 		v.Cause = remedyUpheld
@@ -197,7 +198,7 @@ func (b *dossierBuilder) withScoring(f Form) Form {
 	return f
 }
 
-// readOffers returns the online offers of an act's round, or nil if the form already has all codes and prices.
+// readOffers returns the online offers of o's round; nil if the form has all codes and prices, or if an offer is damaged.
 func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purchasing.OpenedOffer, error) {
 	bidders := o.form.Bidders
 	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
@@ -211,7 +212,7 @@ func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purch
 	return offers, err
 }
 
-// addOpening adds a record of the opening. reviewed reports that the form has the results of the qualification review.
+// addOpening adds or replaces the dossier's opening record of o's round. If reviewed is true, it shows which bidders qualified.
 func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed bool) error {
 	offered, err := b.readOffers(ctx, o)
 	if err != nil {
@@ -246,6 +247,7 @@ func (b *dossierBuilder) loadStandings(ctx context.Context, o actWithForm) (Form
 	return f, f.standings(b.State, offered), err
 }
 
+// addEvaluation adds or replaces the dossier's evaluation report of o's round.
 func (b *dossierBuilder) addEvaluation(ctx context.Context, o actWithForm) error {
 	f, s, err := b.loadStandings(ctx, o)
 	if err != nil {
@@ -261,6 +263,7 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o actWithForm) error
 	return nil
 }
 
+// winningBid returns the winner's row of s as a dossier's bid at the price of won; only name, code and price if s has no such row.
 func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}
@@ -272,7 +275,7 @@ func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	return bid
 }
 
-// addAward adds a result. A draft is for the candidate at its place.
+// addAward adds the award of result to the dossier, unless no winner is found. A draft names the candidate at result.Place.
 func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Announcement) error {
 	f, s, err := b.loadStandings(ctx, o)
 	won, found := f.winningOffer(b.State.rule, result)
@@ -287,6 +290,7 @@ func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Ann
 	return nil
 }
 
+// addContract adds the contract of signing to the dossier, unless no winner is found.
 func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing Signing) error {
 	f, s, err := b.loadStandings(ctx, o)
 	won, found := f.winningOffer(b.State.rule, signing.Result)

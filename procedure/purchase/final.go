@@ -44,6 +44,7 @@ type PaperPrice struct {
 	Price int64  `json:"price,omitempty"` // fen; 0: it has not come yet
 }
 
+// isNegotiated reports whether the method is competitive consultation (磋商) or negotiation (谈判), which have final prices.
 func isNegotiated(c rules.Channel) bool { return c == rules.Talks || c == rules.Negotiation }
 
 // finalUntil is when the last round of final prices closes; zero: there is none.

@@ -33,12 +33,13 @@ func minuteText(t time.Time) string {
 	return ClosingText(calendar.DateOf(t), t.In(calendar.Zone).Format("15:04"))
 }
 
-// deriveFinalCall brings the closing hour into the stored format, and numbers the round.
+// deriveFinalCall returns the computed form fields of a call for final prices: the normalised closing hour and the round number.
 func (k *checker) deriveFinalCall() map[string]any {
 	hour, _ := parseHour(k.form.FinalAt)
 	return map[string]any{"final_at": hour, "final_round": k.Finals.nextRound()}
 }
 
+// checkFinalCall checks a call for final prices: the procurement method, the closing time and the prices entered from paper.
 func (k *checker) checkFinalCall() {
 	f, finals := k.form, k.Finals
 	if !isNegotiated(f.Channel) {

@@ -169,7 +169,7 @@ type Facts struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts returns what the workflow decides on.
+// Facts extracts from the form the facts that the workflow decides on. street is the buyer's name, which signs the notices.
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}

@@ -18,7 +18,7 @@ var (
 	formerCorrected = regexp.MustCompile(`\n更正内容：(“(.*?)”(?:的验收结果以本公告为准|原来的验收结果撤销).*)`)
 )
 
-// formerFacts returns the facts of a notice that has none recorded. Of a winner it knows only the name that was printed.
+// formerFacts parses the facts from the text of a notice that an earlier release recorded without them. A winner has only a name.
 func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 	var facts NoticeFacts
 	switch kind, _, _ := strings.Cut(n.What, "-"); kind {

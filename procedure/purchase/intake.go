@@ -24,7 +24,8 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
+// Check validates a form at the filer's stage; a new filing also gets a timetable and may be referred to small purchases.
+// It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
@@ -39,7 +40,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// loadContext claims the buyer, and reads what a form is validated against at the filer's stage.
+// loadContext reads what a form is validated against at the filer's stage. It calls purchasing.ClaimBuyer.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
@@ -70,7 +71,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, nil
 }
 
-// listEarlier claims the buyer, and returns its other purchases and those of the units merged into it, from cases and contracts.
+// listEarlier implements ListEarlier.
 func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, units, err := i.claimAndListPurchases(ctx, who)
 	if err != nil {
@@ -89,8 +90,8 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 	return all, nil
 }
 
-// claimAndListPurchases claims the filer's unit, which orders concurrent filings. It returns the other open and completed purchases
-// of that unit and the units merged into it, and those units. Lots count instead of their parent.
+// claimAndListPurchases calls purchasing.ClaimBuyer, which orders concurrent filings. It returns the other open and completed
+// purchases of the filer's unit and the units merged into it, and all those units. Lots count instead of their parent.
 func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err

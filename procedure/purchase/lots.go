@@ -163,7 +163,8 @@ func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date
 	return slices.DeleteFunc(steps, func(s procedure.DayStep) bool { return f.IsLot() && s.Key == Intent && !published })
 }
 
-// LotsOutcome returns how a divided purchase ends. A lot without an outcome was never filed.
+// LotsOutcome returns a divided purchase's end state and sentence: Completed if any lot is, else Revoked if any is, else Rejected.
+// A nil outcome is a lot that was never filed.
 func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 	var states []procedure.CaseState
 	var results []string

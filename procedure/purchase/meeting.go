@@ -9,6 +9,7 @@ type Meeting struct {
 	Dissent string        `json:"dissent,omitempty"` // of members who disagree with the report
 }
 
+// checkMeetingDay blocks a day of the evaluation committee's meeting that is in the future or before offers closed.
 func (k *checker) checkMeetingDay() {
 	switch day := k.form.Meeting.Day; {
 	case day.IsZero():

@@ -51,7 +51,7 @@ func (f Form) consortiumRow(o Offer) blocks.Body {
 	return Field("联合体成员", strings.Join(names, "、"))
 }
 
-// writeResult writes the result notice, which names the winner and, for the first time, the committee's members.
+// writeResult writes the result notice, which names the committee and, as the winner, the candidate at that place of the ranking.
 func (n *notice) writeResult(place int) {
 	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.projectNumber())

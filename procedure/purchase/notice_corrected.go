@@ -30,7 +30,7 @@ func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
 	return blocks.Join(accepted, since, Field("更正内容", correctedResult(m))).String()
 }
 
-// correctedResult is the present result of a milestone, for the public.
+// correctedResult returns the sentence in which a correction notice states a milestone's current acceptance, or its revocation.
 func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
 		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"

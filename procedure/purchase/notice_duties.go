@@ -11,8 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// NoticeDuties returns the legal duties of each notice, by its id. placed holds the days on which notices appeared in the
-// designated medium.
+// NoticeDuties returns, by notice id, whether the law requires each notice in the officially designated medium, and what follows
+// from a late appearance there. raw is the form; placed holds the day on which each notice appeared there.
 func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	n, err := newNotice(procedure.Posted{}, raw, events)
 	if err != nil {

@@ -20,9 +20,9 @@ type NoticeFacts struct {
 
 // NamedWinner is the offer that a result names.
 type NamedWinner struct {
-	Name     string `json:"name"` // of the firm, or of the lead of a consortium
+	Name     string `json:"name"` // the name of the firm, or of a consortium's lead firm
 	Code     string `json:"code,omitempty"`
-	Supplier string `json:"supplier"` // as its contract names it
+	Supplier string `json:"supplier"` // the supplier's name in the contract
 	Price    int64  `json:"price"`    // fen
 }
 

@@ -85,7 +85,7 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 // deriveServed returns the field "served" with the names of the communities, or nil if there are none.
 func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
 
-// addToProposals proposes each part of a contact separately, so that parts the user has typed stay.
+// addToProposals adds name, phone and address to a form's suggested values, separately, so that parts the user has typed stay.
 func (c Contact) addToProposals(proposed map[string]any, field string) map[string]any {
 	if c == (Contact{}) {
 		return proposed
@@ -93,7 +93,7 @@ func (c Contact) addToProposals(proposed map[string]any, field string) map[strin
 	return withValue(withValue(withValue(proposed, field+".name", c.Name), field+".phone", c.Phone), field+".address", c.Address)
 }
 
-// ProposeContact adds to the proposals for a form the contact of a unit's latest case of some kinds.
+// ProposeContact adds to a form's suggested values the contact of the unit's latest case of the given kinds that has one.
 func ProposeContact(ctx context.Context, cases procedure.Cases, unit string, proposed map[string]any, kinds ...procedure.Kind) (map[string]any, error) {
 	all, err := cases.Concerning(ctx, unit, kinds...)
 	for _, o := range slices.Backward(all) {
@@ -141,6 +141,7 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	return err
 }
 
+// summarizeAcceptances merges the milestones' acceptances: latest day, all inspectors and opinions. number is the contract's.
 func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	var opinions []string

@@ -59,6 +59,7 @@ func (f Form) closingInBeijingTime() string {
 	return f.ClosingText() + "（北京时间）"
 }
 
+// writeInvitation writes the invitation to submit offers or, for a single-source purchase, the single-source notice.
 func (n *notice) writeInvitation() {
 	f := n.form
 	if f.Channel == rules.SoleSource {
@@ -99,7 +100,7 @@ func (n *notice) writeInvitation() {
 	n.writeContacts()
 }
 
-// periodText states a notice period, which the rule pack has in working days.
+// periodText returns the sentence "N working days from this notice", where N is the rule pack's figure with that key.
 func (n *notice) periodText(figure string) string {
 	return fmt.Sprintf("自本公告发布之日起 %d 个工作日。", n.state.pack.Figures[figure].Value)
 }
@@ -128,6 +129,7 @@ func (f Form) ceilingText() string {
 	return cmp.Or(inYuan(f.Ceiling), "不另设，报价不得超过预算金额")
 }
 
+// reserveText returns the invitation's sentence on the share that is reserved for small and medium firms.
 func (f Form) reserveText() string {
 	small := ""
 	if f.KeptSmall > 0 {
@@ -161,7 +163,7 @@ func (n *notice) writeSoleSource() {
 		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(emptySection))
 }
 
-// writeCorrection writes the old and new wording: of the documents as typed, and of the notice by comparing the forms.
+// writeCorrection writes a correction notice: the old and new wording that the user typed, and the terms changed in the form.
 func (n *notice) writeCorrection() (err error) {
 	f, was := n.form, n.form
 	if answer, _ := n.state.LastAnswer(Change.Name); answer.Previous != nil {

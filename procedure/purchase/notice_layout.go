@@ -85,6 +85,7 @@ type notice struct {
 	facts  NoticeFacts
 }
 
+// newNotice returns an empty notice to write, with the form parsed from raw and the state folded from the events before it.
 func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*notice, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	return &notice{posted: posted, form: f, state: s}, err
@@ -103,6 +104,7 @@ func (n *notice) title() string { return oneLine(n.form.Title) }
 
 func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 
+// placeRow returns the table row that names the communities where the service is given.
 func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Served) }
 
 func (n *notice) writeContacts() {
@@ -126,6 +128,7 @@ func (f Form) awardWord() string {
 	return "成交"
 }
 
+// offerWord returns the official word for an offer: 投标 in a tender, otherwise 响应.
 func (f Form) offerWord() string {
 	if f.Channel == rules.Tender {
 		return "投标"

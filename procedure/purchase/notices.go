@@ -28,7 +28,7 @@ const (
 	NoticeCorrected      = "corrected"       // 验收结果更正公告
 )
 
-// Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
+// Notice returns the title, opening sentence and signature of the notice with the code what. WriteNotice adds the body later.
 func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -103,7 +103,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 
-// voidReason returns why a round has failed (政府采购法第三十六条).
+// voidReason returns the sentence that says why the case was ended early or its round has failed (政府采购法第三十六条).
 func (f Form) voidReason(s State) string {
 	if s.Closing != nil {
 		return AbortReason("采购", *s.Closing)
@@ -169,7 +169,7 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.Name: NoticeStart, Change.Name: NoticeChange, Contract.Name: NoticeContract, Acceptance.Name: NoticeAccepted,
 	TerminationNotice.Name: NoticeTerminated, Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
 
-// announce returns the notice that an answer will publish, if any.
+// announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
 	if what == "" || answer == procedure.Return || answer == procedure.Abandon {

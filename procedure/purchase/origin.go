@@ -103,7 +103,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 // closingKey returns the closing day and hour as a string that sorts by time.
 func (f Form) closingKey() string { return f.Open.String() + f.OpenAt }
 
-// formBefore returns the form as the last answer before a command has left it. The command's own events may not be recorded yet.
+// formBefore returns the form as it was before the command with that id, or the latest form if its answer is not recorded yet.
 func (s State) formBefore(command string) json.RawMessage {
 	for _, a := range s.Answers {
 		if a.Command == command {
@@ -180,8 +180,8 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	return all, nil
 }
 
-// loadSiblings adds to the context of a lot what it takes from the purchase as a whole: the budget that decides on the method, and the
-// committee of another lot. The other lots are in that budget, so they are not counted against splitting again.
+// loadSiblings sets, for a lot, c.WholeBudget, which decides the method, and c.SiblingJudges, another lot's committee.
+// It removes the parent and its lots from c.Earlier, because that budget already includes them.
 func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsLot() {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Outcomes returns a firm's own published results, by round.
+// Outcomes returns a firm's own published results, by the number of the invitation in State.Tenders, from 1.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil {
@@ -37,8 +37,8 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	return all, nil
 }
 
-// outcomeAt is a firm's outcome when a result or the end of a round is published; nil: it did not bid. reported reports that the round has
-// been evaluated.
+// outcomeAt returns a firm's outcome as of p, the notice of a result or of a round's end; nil if the firm did not bid.
+// reported is true if the round has been evaluated.
 func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*purchasing.Outcome, error) {
 	f, err := Parse(p.Form)
 	if err != nil {

@@ -57,6 +57,7 @@ func newSpan(figure string, unit calendar.Unit) *procedure.Span {
 // Workdays returns a period of as many working days as a figure of the rule pack states.
 func Workdays(figure string) *procedure.Span { return newSpan(figure, calendar.Workday) }
 
+// submitOptions returns Submit as a stage's only answer. label is the button's text, and said the text that the record shows.
 func submitOptions(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
 }

@@ -25,14 +25,15 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	return RecheckTotal(ctx, i.Reads, r.Filed, r.Form.asBought(number))
 }
 
+// asBought converts the form of case number to the entry that counts towards the buyer's yearly total of the item.
 func (f Form) asBought(number string) rules.Bought {
 	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
 		Approved: rules.NamesApproval(f.Approval)}
 }
 
-// RecheckTotal claims the buyer, and adds its other purchases of the same item and year to own, which is up for approval. It returns
-// a warning with the total if there are any. The finding blocks if own is a below-limit purchase and reaches the limit together
-// with those that take precedence.
+// RecheckTotal warns with the total of own, which is up for approval, and the buyer's other purchases of that item and year, if
+// any. It blocks instead if own is a below-limit purchase that reaches the limit together with those of listPreceding.
+// It calls purchasing.ClaimBuyer.
 func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
 	i := intake{r}
 	started, err := i.Events(ctx, filed.Number, 0, 1)

@@ -14,8 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// ListEarlier claims the filer's unit, and returns its other purchases and those of the units merged into it, from all cases and
-// the contract ledger.
+// ListEarlier returns the other purchases of the filer's unit and of the units merged into it, from cases and the contract
+// ledger. It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func ListEarlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{r}.listEarlier(ctx, who)
 }
@@ -26,7 +26,7 @@ func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.
 	return &procedure.Alternative{Kind: kind, Label: label, Form: values}
 }
 
-// referToSmall advises the procedure for small purchases when the year's total of the item is below the purchase limit. It refuses nothing.
+// referToSmall returns a warning that recommends a small purchase if the item's yearly total is below the purchase limit, or nil.
 func referToSmall(f Form, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	k.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice

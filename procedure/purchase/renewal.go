@@ -68,6 +68,7 @@ func (f Form) serviceYear() int {
 	return max(f.Origin.Year, 1)
 }
 
+// lastRenewableDay returns the last day of service that renewals may reach: the longest term, counted from the first contract.
 func (f Form) lastRenewableDay(pack rules.Pack) calendar.Date {
 	since := f.From
 	if f.IsRenewal() {
@@ -124,7 +125,7 @@ func (k *checker) checkChannelForAllYears() {
 	}
 }
 
-// renewalForm is the form of the year that follows a contract: the same service from the same supplier.
+// renewalForm returns next year's form for r: the same service from the same supplier. It fails if r cannot be renewed.
 func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	f := r.Form
 	pack := r.State.pack
@@ -155,7 +156,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	return next, nil
 }
 
-// renewedOffer is the awarded offer at the price of this year's contract, once that is known.
+// renewedOffer returns a renewal's only offer, priced at the sum of the contract's parts if these are entered; false if none.
 func (f Form) renewedOffer() (Offer, bool) {
 	if len(f.Offers) == 0 {
 		return Offer{}, false

@@ -21,7 +21,7 @@ const (
 	KeptOpen  Reserve = "open"  // nothing: for a reason
 )
 
-// isReserved reports whether a share is reserved for small firms, so that their prices get no deduction.
+// isReserved reports whether a share is reserved for small firms. An old form without Reserve is so if it has no price deduction.
 func (f Form) isReserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0
@@ -105,7 +105,7 @@ func (k *checker) checkSizeClaim(o Offer, b Bidder) {
 	}
 }
 
-// proposeVerdict adds to a proposed offer what is on record: its members' declarations, and why it is invalid.
+// proposeSizeAndValidity prefills offer with b's size declarations, and marks it void if its price or the reservation excludes it.
 func (k *checker) proposeVerdict(offer map[string]any, b Bidder) {
 	if declared := memberSizeDeclaration(b.Members); declared != "" {
 		offer["declared"], offer["small"] = declared, smallShare(b.Members) == 100

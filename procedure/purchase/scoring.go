@@ -153,6 +153,7 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 }
 
 // checkLateScoring blocks scoring rules entered after the opening if they rank differently from the published default.
+// If the notice published no rules at all, it only warns.
 func (k *checker) checkLateScoring() {
 	f := k.form
 	switch {
@@ -187,7 +188,7 @@ func (k *checker) checkLateScoring() {
 	}
 }
 
-// rescore ranks the valid offers under other rules. Marks keep their share of the points beside the price.
+// rescore ranks the valid offers by the scoring rules under. It scales the non-price marks to the points that these allow.
 func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Scored, error) {
 	own := f.scoring(rule)
 	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
@@ -205,7 +206,7 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	return under.Rank(valid, marks)
 }
 
-// scoringProposals proposes the previous round's scoring rules for a new notice.
+// scoringProposals returns suggested form values for a new notice: the stored scoring rules and the deduction for consortia.
 func (k *checker) scoringProposals() map[string]any {
 	source, proposed := k.Stored, map[string]any{}
 	if !k.form.isCompetitive() {

@@ -10,13 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases claims the filer's unit, and lists its purchase cases that count against splitting.
+// Purchases returns the purchases of claimAndListPurchases, which count towards the yearly total that reveals a split purchase.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.claimAndListPurchases(ctx, who)
 	return all, err
 }
 
-// Heard returns the communities' opinions on the part that is being accepted.
+// Heard returns one line for each community's opinion on the part of the contract that is being accepted.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	for _, a := range s.Opinions {
@@ -60,8 +60,8 @@ func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
-// stage that does not depend on the ledger.
+// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It changes nothing,
+// and returns nil for a stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
 	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
@@ -115,8 +115,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return r.Form.settlePart(r.State, stage, book), nil
 }
 
-// settlePart blocks the acceptance or payment of the contract's current part until the ledger has it. Otherwise it returns the
-// payments to record.
+// settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
+// Otherwise it returns the text of the payments, which is empty for an acceptance.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {

@@ -54,8 +54,8 @@ func (f Form) judgeNames() []string {
 	return procedure.Map(f.Judges, func(j rules.Assessor) string { return j.Name })
 }
 
-// nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It uses the sheets of the offers
-// in left, or without sheets the entered sums.
+// nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It averages the sheets of the
+// valid offers (left) or, without sheets, the entered sums. In a method without scoring every score is 0.
 func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if isScored(f.Channel) && len(f.Sheets) > 0 {
 		sheets, err := ReadSheets(f.validSheets())
@@ -74,8 +74,8 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 	return other, nil
 }
 
-// validSheets are the sheets of valid offers, with members and suppliers named as in their own lists. A supplier is given by label, by credit
-// code, or by a name that only one offer has.
+// validSheets returns the score sheets, without those of struck-out or withdrawn offers. It replaces each expert's name by its
+// spelling in Judges, and each supplier's name or credit code by its label; what matches nobody stays as it is.
 func (f Form) validSheets() (all []purchasing.Sheet) {
 	firms := make([]identity.Firm, len(f.Offers))
 	labels := make([]identity.Firm, len(f.Offers))

@@ -41,6 +41,7 @@ func (f Form) standings(s State, opened []purchasing.OpenedOffer) purchasing.Sta
 	return k.standings()
 }
 
+// standings computes the evaluation table of k's form: each bidder's status, marks, scores and rank, as far as they are known.
 func (k *checker) standings() purchasing.Standings {
 	f := k.form
 	scoring := f.scoring(k.rule)

@@ -100,7 +100,7 @@ type Signing struct {
 	procedure.Moment
 	Round        int
 	Result       Announcement // the result that the contract follows; zero for a renewal
-	StaleAwardee bool         // see State
+	StaleAwardee bool         // State.StaleAwardee at the time of the signing
 	Published    bool
 	Void         Voiding
 }
@@ -131,7 +131,7 @@ type Setback int
 
 // The setbacks.
 const (
-	ObjectionUpheld Setback = iota + 1 // to a single source
+	ObjectionUpheld Setback = iota + 1 // an objection to a single source was upheld
 	TooFewQualified
 	TooFewValid
 	NoCandidateLeft
@@ -156,6 +156,7 @@ func Read(ctx context.Context, cases procedure.Cases, number string) (*Record, e
 	return purchasing.ReadRecord[Form](ctx, cases, number, Fold)
 }
 
+// requireRecord is like Read, but returns a NotFound error if there is no such case.
 func (i intake) requireRecord(ctx context.Context, number string) (*Record, error) {
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
@@ -188,6 +189,7 @@ func (s State) Result() Announcement {
 
 func (s *State) currentRound() *Round { return &s.Rounds[len(s.Rounds)-1] }
 
+// apply updates the state with one event, of which m is the time and payload the decoded content.
 func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
@@ -227,6 +229,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	return nil
 }
 
+// enterStage updates the state for an entered stage. Entering the award again voids the result in force.
 func (s *State) enterStage(day calendar.Date, stage string) {
 	delete(s.Days, stage)
 	s.updateSignable(day, stage)
@@ -251,6 +254,7 @@ func (s *State) updateSignable(day calendar.Date, stage string) {
 	}
 }
 
+// leaveStage records the day and the effects of a stage that has ended. A supplier's refusal to sign voids the result.
 func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	day := calendar.DateOf(m.At)
 	s.updateSignable(day, left.Stage)
@@ -288,6 +292,7 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	}
 }
 
+// addAnswer applies an answer to the result notice, a community's opinion or a call for final prices, and ignores all others.
 func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	switch {
 	case a.Stage == Notice.Name:
@@ -356,7 +361,7 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	return nil
 }
 
-// addVersion adds the invitation or the correction that the answer to a stage has published.
+// addVersion appends p, an invitation or correction published at stage, to the current round's Versions. It also sets p.Repeats.
 func (s *State) addVersion(p *Publication, stage procedure.Stage) {
 	round := s.currentRound()
 	round.Versions = append(round.Versions, p.PostedNotice)
@@ -375,7 +380,7 @@ func (s *State) publicFiles(facts NoticeFacts, stage procedure.Stage) []string {
 	return answer.Files
 }
 
-// endRound begins another round. A notice that repeats the end of one changes nothing.
+// endRound voids the result in force and, if the current round has an invitation, ends that round on day and begins a new one.
 func (s *State) endRound(day calendar.Date) {
 	s.voidResult(day, roundEnded)
 	s.Candidate, s.ScoringPublished = 0, false

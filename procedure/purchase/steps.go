@@ -73,6 +73,7 @@ var (
 	changeFigures   = map[rules.Channel]string{rules.Tender: "tender_change", rules.Talks: "talks_change", rules.Negotiation: "negotiation_change"}
 )
 
+// periodsBeforeOpening returns the legal periods that must have ended before offers are opened under procurement method c.
 func periodsBeforeOpening(c rules.Channel) []legalPeriod {
 	if c != rules.SoleSource {
 		return []legalPeriod{{figure: windowFigures[c], from: Start, counting: countAtLeast}}

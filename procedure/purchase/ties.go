@@ -49,6 +49,7 @@ func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
 	return ranked, nil
 }
 
+// tiedLabels returns the labels of the offers that share a rank before any tie is broken.
 func (f Form) tiedLabels(rule rules.PurchaseRule) []string {
 	ranked, _ := f.scoreOffers(rule) // offers that cannot be ranked are not tied
 	return slices.Concat(rules.Tied(ranked)...)

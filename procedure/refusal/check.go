@@ -21,8 +21,8 @@ func findNegativeItem(items []rules.Item, matter string) *rules.Item {
 	return nil
 }
 
-// SuggestReason returns the reason that the lists give for refusing a matter. It is empty when the matter resembles work that communities do: then a
-// person must say why.
+// SuggestReason returns Negative if the matter matches prohibited work, and OffList if it matches no list item. It returns "" for a
+// blank matter, and for one that resembles a community's listed work: then a person must choose the reason.
 func SuggestReason(items []rules.Item, matter string) Reason {
 	switch {
 	case strings.TrimSpace(matter) == "":
@@ -47,7 +47,7 @@ func findListedItem(items []rules.Item, matter string, today calendar.Date) *rul
 	return nil
 }
 
-// futureStart returns the first day of an item in words if it is after today, and otherwise "".
+// futureStartText returns an item's first day as a Chinese date if it is after today, and otherwise "".
 func futureStart(item rules.Item, today calendar.Date) string {
 	if first, err := calendar.ParseDate(item.Start); err == nil && first.After(today) {
 		return first.Long()

@@ -22,7 +22,7 @@ func isInvalidKeyword(w string) bool {
 	return strings.TrimSpace(w) == "" || strings.ContainsAny(w, "\r\n") || utf8.RuneCountInString(w) > 40
 }
 
-// DefaultKeywords returns the keywords for a change that names none: those the item has on the list in force, or what its title says.
+// DefaultKeywords returns the changed item's keywords on the current list if its title is unchanged, or else keywords from the title.
 func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string {
 	i := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 	if c.Op != "add" && i >= 0 && list[i].Title == c.Item.Title && len(list[i].Keywords) > 0 {
@@ -31,7 +31,7 @@ func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string
 	return rules.Keywords(c.Item.Title)
 }
 
-// WithKeywords returns the form with keywords for every change. Without them an item is found by its exact title alone.
+// WithKeywords returns the form with DefaultKeywords for each added or changed item without any, which only its title would find.
 func (f Form) WithKeywords(list []procedure.ListItem) Form {
 	f.Changes = slices.Clone(f.Changes)
 	for i, c := range f.Changes {

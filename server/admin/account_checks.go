@@ -51,7 +51,8 @@ func (s *Service) listAccountChecks(ctx context.Context, _ *rest.None) (*rest.Re
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
 }
 
-// listUnverifiedAccounts returns the accounts of the session's area that another person may still control, ordered by login.
+// listUnverifiedAccounts returns, by login, the accounts of the session's area that one person created or reset alone, and so may
+// still control. It sets WhyNot on those that the session may not verify.
 func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, error) {
 	who, accounts := access.From(ctx), []AccountCheck{}
 	open, err := s.Reader.OpenControls(ctx, s.Clock.Now())
@@ -94,8 +95,8 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 	return accounts, s.explainChecks(ctx, accounts)
 }
 
-// explainChecks sets WhyNot on each account that the session may not verify. The verifier must be neither the holder nor the user who
-// made the changes.
+// setWhyNotVerifiable sets WhyNot on each account that the session may not verify: the verifier is the holder, made a change, or
+// is not independent of the user who did (see access.Controllers), or the holder has not set a password yet.
 func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) error {
 	who := access.From(ctx)
 	verifier, err := s.Access.ControllersOf(ctx, who.Area, record.Act{User: who.User.ID})

@@ -23,7 +23,7 @@ var overseers = append(procedure.SeparatedRoles(), procedure.Supervision)
 // holder's account, needs a second person.
 var protectedRoles = append(slices.Clone(overseers), procedure.Hotline)
 
-// areDutiesSeparatedAt reports whether the area of a unit has its three officers.
+// areDutiesSeparatedAt reports whether a unit's area has ever had each of its three officers: administrator, operator, auditor.
 func (s *Service) areDutiesSeparatedAt(ctx context.Context, unit string) (bool, error) {
 	area, err := s.Access.AreaOfUnit(ctx, unit)
 	if err != nil {
@@ -32,8 +32,8 @@ func (s *Service) areDutiesSeparatedAt(ctx context.Context, unit string) (bool, 
 	return s.Access.DutiesSeparated(ctx, area)
 }
 
-// needsApproval reports whether an appointment, given as the rows of its duties, needs a second person: a protected post does, and so
-// does any post that administrators give themselves.
+// needsApproval reports whether an appointment, given as one row per role, needs a second person's approval. It does if it has
+// one of protectedRoles or appoints the caller, and its area has separated duties (see areDutiesSeparatedAt).
 func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, error) {
 	if rows[0].User != access.From(ctx).User.ID && !slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
 		return false, nil
@@ -41,8 +41,8 @@ func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, 
 	return s.areDutiesSeparatedAt(ctx, rows[0].Unit)
 }
 
-// findGuardedPost returns the first of posts that makes a change need a second person, or nil. Such a post has not ended, has one of
-// the roles, is in an area with its three officers, and is not the caller's own.
+// findGuardedPost returns the first of posts that makes a change need a second person's approval, or nil. Such a post has not
+// ended, has one of the roles, is not the caller's own, and is in an area with separated duties (see areDutiesSeparatedAt).
 func (s *Service) findGuardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
 	for _, p := range posts {
 		if p.User == access.From(ctx).User.ID || p.Ended(s.Clock.Today()) || !slices.Contains(roles, p.Role) {
@@ -83,7 +83,8 @@ func (s *Service) extractPostsForApproval(ctx context.Context, change *record.St
 	return waiting, nil
 }
 
-// proposePost stores an appointment as a proposal, under the ID of its first row. It sets Waits on that row, and an ID if it has none.
+// proposePost stores an appointment, given as one row per role, for a second person's approval. It sets rows[0].Waits, and gives
+// that row an ID if it has none; the proposal has the same ID.
 func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	p := &rows[0]
 	u, err := s.findUserInArea(ctx, p.User)
@@ -117,14 +118,14 @@ func describeTerm(p record.Post) (string, error) {
 	return from.Long() + "起，至 " + to.Long(), err
 }
 
-// proposeAccountChange stores a change to the account or the post p of a user as a proposal; label describes it.
+// proposeAccountChange stores the change w to u's account or post p for a second person's approval; label is its title.
 func (s *Service) proposeAccountChange(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
 	w.User = u.ID
 	return s.propose(ctx, p, ops.Proposal{ID: rand.Text(), Label: label, Details: "同意以前请先向本人核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
 }
 
-// propose stores a proposal in the area of the unit of the post that it concerns.
+// propose stores p as the caller's pending proposal in the area of the post about. w is the change to make once it is approved.
 func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
 	unit, err := s.Reader.Unit(ctx, about.Unit) // not the cache: an import may have just created it
 	if err != nil {

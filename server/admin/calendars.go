@@ -85,7 +85,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), err
 }
 
-// checkYear validates a year's table, and assigns the next version if it has none.
+// checkYear gives the holiday table in.Body the next version if it has none, validates it, and refuses a year other than in.Year.
 func checkYear(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)
@@ -117,7 +117,7 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 	return s.listCalendars(ctx, nil)
 }
 
-// calendarChanges lists the running deadlines that the current calendar would move.
+// listMovedDeadlines counts the running deadlines that the current calendar would move, and lists up to maxListedDeadlines.
 func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -150,6 +150,7 @@ func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar
 	return moved, nil
 }
 
+// summarizeMoved returns the first maxListedDeadlines of the moved deadlines, with the number of all.
 func summarizeMoved(moved []DeadlineChange) CalendarChanges {
 	return CalendarChanges{Deadlines: moved[:min(len(moved), maxListedDeadlines)], Total: len(moved)}
 }
@@ -161,8 +162,8 @@ const (
 	redateBudget      = 20 * time.Second
 )
 
-// redate recomputes running deadlines with the current calendar, for the chosen cases or for all that would move. Each
-// case gets a command from the administrator, whose reason goes into its history.
+// redate recomputes running deadlines with the current calendar, for the chosen cases or all that would move, at most maxRedated.
+// It sends each case a command with the caller's reason, and reports which are done, refused or pending after redateBudget.
 func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
 	if strings.TrimSpace(in.Body.Reason) == "" {
 		return nil, procedure.Invalidf("opinion.required", "请写明重算的理由，它会记入每件办件。")

@@ -135,8 +135,8 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	return post, s.Auth.RequireProof(ctx)
 }
 
-// workplaceGuard returns the post that makes a change of u's workplace account need a second person, or nil. A change of the caller's own
-// account always needs one, and is not allowed in an area without its three officers.
+// findWorkplaceApprovalPost returns the post of u that makes a change of u's workplace account need a second person, or nil. If u
+// is the caller, that is the active post, and allowed is false in an area that has no administrator, operator and auditor yet.
 func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
 		allowed, err = s.areDutiesSeparatedAt(ctx, who.Active.Unit)
@@ -166,8 +166,8 @@ type StaffContact struct {
 	post *record.Post // the post that makes the workplace account need a second person
 }
 
-// holdBackWorkplaces lists the contacts of an import, and removes from change the workplace accounts that the administrator cannot set
-// alone.
+// holdBackWorkplaces removes from the import change the workplace accounts that the administrator cannot set alone. It returns
+// each imported contact beside its old value, for the report. users and old hold the stored accounts and contacts by login.
 func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffing, users map[string]record.User, old map[string]record.Contact) ([]StaffContact, error) {
 	var list []StaffContact
 	for _, login := range slices.Sorted(maps.Keys(change.Contacts)) {
@@ -199,8 +199,8 @@ func (v StaffReport) bindsExisting(change record.Staffing) bool {
 	})
 }
 
-// settleWorkplaces proposes the workplace accounts that were held back, and ends the sessions of those that were replaced. The import is
-// stored by now, so a failure becomes a note.
+// settleWorkplaces proposes to a second person the workplace accounts that holdBackWorkplaces removed, and signs out the users
+// whose workplace account was replaced. The import is already stored, so a failure is logged and written to the Note in list.
 func (s *Service) settleWorkplaces(ctx context.Context, list []StaffContact) {
 	for i, c := range list {
 		var err error

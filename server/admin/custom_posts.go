@@ -116,8 +116,8 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(v), err
 }
 
-// validateCustomPost returns c normalised, with a role if it has a level. Its title must differ from those of the other custom posts that
-// can be held in the same units.
+// validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an invalid post,
+// and a title that another custom post of the same owner, or of a unit above the administrator's area, already has.
 func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
 	c, invalid := staff.CheckCustomPost(c)
 	if invalid != nil {
@@ -147,7 +147,7 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
-// changeCustomPost updates a custom post for all its holders. It refuses to change a level once set, or duties that need a second person.
+// changeCustomPost updates a custom post for all holders. It refuses to change a set level, or duties that need a second person.
 func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
@@ -184,7 +184,8 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 
-// customPostRows returns the rows that appoint the user of p to all duties of a custom post.
+// customPostRows returns one unsaved post for each duty of the custom post id, with the user and term of p. It refuses if the
+// custom post cannot be held in unit, or if the user holds it there in an overlapping term.
 func (s *Service) customPostRows(ctx context.Context, id string, unit record.Unit, p record.Post) ([]record.Post, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err != nil {

@@ -70,8 +70,8 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 	return w, err
 }
 
-// handOver gives a departing user's posts to a successor atomically, then each task assigned to that user by name. If
-// tasks are left, it can be called again.
+// handOver gives a departing user's posts to a successor atomically, then transfers each task assigned to that user by name. The
+// response marks the transfers that were refused or are pending; a repeated call tries the remaining tasks again.
 func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
 	w, err := s.collectOpenWork(ctx, in.ID)
 	if err != nil {
@@ -142,8 +142,8 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
 }
 
-// chooseSeat returns the post in which a successor receives a task assigned by name: one in the task's unit if possible, and never a
-// read-only one.
+// chooseReceivingPost returns the post among seats in which a successor receives a task that was assigned by name. It prefers a
+// post in unit, the task's unit, and never returns a read-only one.
 func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool) {
 	for _, p := range seats {
 		if !p.Role.IsReadOnly() && (!found || p.Unit == unit) {
@@ -153,7 +153,7 @@ func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool)
 	return seat, found
 }
 
-// notifySuccessor announces the tasks that came with the posts. They stay with their post, so no event announces them.
+// notifySuccessor queues a message to successor for each task that belongs to a post, since no case event reports its new holder.
 func (s *Service) notifySuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
 	var messages []notify.Message
 	for _, handed := range tasks {

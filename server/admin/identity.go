@@ -41,8 +41,8 @@ func (s *Service) getUserIdentity(ctx context.Context, in *rest.IDPath) (*rest.R
 	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn, NameTaken: other != "" && other != u.ID}), err
 }
 
-// bindIdentity binds a login at the identity provider to an account. That login can then sign in, so the rules of a password reset apply.
-// The account's sessions end, unless it is the caller's own.
+// bindIdentity binds a login at the identity provider to an account, or unbinds it, and signs the account out unless it is the
+// caller's. Like a password reset, it requires re-authentication, and for the holder of a protected post it only stores a proposal.
 func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBinding]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -73,7 +73,7 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }
 
-// checkBinding validates a binding before it is stored or proposed. An empty login removes the binding.
+// checkBinding refuses to bind login to u if SSO is off, u is disabled, or login is unprintable or taken. "" needs a binding to remove.
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:

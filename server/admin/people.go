@@ -217,7 +217,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 // postEnded is an empty output: 204, or 202 if the end waits for a second person.
 type postEnded struct{ Status int }
 
-// endPost ends a post as of yesterday, or proposes that if it needs a second person.
+// endPost ends a post as of yesterday (204). If that needs a second person, it only stores a proposal (202).
 func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, error) {
 	p, err := s.Reader.Post(ctx, in.ID)
 	if err != nil {

@@ -46,7 +46,7 @@ type PinnedCase struct {
 	Figures []FigureChange `json:"figures"`
 }
 
-// previewRules compares the rule pack of another release with the embedded one, and lists the running cases that would keep other figures.
+// previewRules returns how an uploaded rule pack differs from the built-in one, and the running cases whose figures differ from it.
 func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*rest.Reply[PackChanges], error) {
 	next, err := rules.Parse([]byte(strings.TrimPrefix(in.Body.Text, "\ufeff")))
 	now, unknown := rules.Load(next.ID)
@@ -72,8 +72,8 @@ func asInvalidPack(err error) error {
 	return err
 }
 
-// findPinnedCases returns the running cases, among the newest 200, whose figures differ from those of their pack in changed. more reports
-// that older cases were not compared.
+// findPinnedCases returns the running cases that were filed with figures other than those in changed, the new packs by ID. It
+// compares only the newest 200 running cases that use these packs; more reports that there are older ones.
 func (s *Service) findPinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
 	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
 	packs := map[procedure.Kind]string{}

@@ -32,13 +32,13 @@ const shownVersions = 50
 // administeredDistrict is a district that the session administers, with its rules.
 type administeredDistrict struct {
 	record.Unit
-	all      []RuleDistrict
+	all      []RuleDistrict       // every district that the session administers
 	versions []record.RuleVersion // newest first, with one more than is shown; never empty
 }
 
 func (d administeredDistrict) inForce() record.RuleVersion { return d.versions[0] }
 
-// findDistrictRules returns a district of the session's area with its rule versions. An empty code selects the first.
+// findDistrictRules returns a district of the session's area ("": the first) with its newest rule versions, down to an empty version 0.
 func (s *Service) findDistrictRules(ctx context.Context, code string) (d administeredDistrict, err error) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -134,7 +134,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	return rest.Answer(v), err
 }
 
-// ruleConfirmers names the people who can be the second person for a proposer's change.
+// ruleConfirmers returns "name (post)" for each administrator, operator and auditor of area who can confirm proposer's change.
 func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]string, error) {
 	posts, err := s.Access.OfficersOf(ctx, area, s.Clock.Today())
 	if err != nil {
@@ -200,7 +200,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	return rest.Answer(v), err
 }
 
-// proposeRules proposes the next version of a district's rules. It holds a claim, so that a district has one pending proposal at most.
+// proposeRules proposes a district's next rules to a second person. It runs attemptRuleProposal under the claim that it declares.
 func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
 		return s.attemptRuleProposal(ctx, in)
@@ -300,8 +300,8 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 	return rest.File(fmt.Sprintf("%s规则 第%d版.json", d.Name, d.versions[i].Version), "application/json", file), err
 }
 
-// importRules returns the choices that result from reading a file over the given ones. It stores nothing, and refuses every objection
-// except a missing source document, which the user can still enter.
+// importRules merges a rules file into the request's choices and returns the result, without storing it. It refuses choices
+// that are invalid, unless they only lack a source document, which the user can still enter.
 func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
 	next, err := in.Body.Choices.district().Import([]byte(in.Body.Text))
 	if err != nil {

@@ -209,6 +209,7 @@ func packsOf(d rules.District) ([]RulePack, error) {
 	return list, nil
 }
 
+// ruleValueOf returns the view of a figure's value and source. layer says who set it: default, national, province or district.
 func valueOf(f rules.Figure, layer string) RuleValue {
 	return RuleValue{Value: f.Value, Text: f.Text(), Layer: layer, Article: f.Source.Article, Says: f.Source.Text,
 		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory}

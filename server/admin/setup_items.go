@@ -158,7 +158,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	return item
 }
 
-// calendarItem returns the setup item that says whether the holidays of this year and the next are loaded.
+// calendarItem returns the setup item that says whether this year's holidays are loaded and, from November, next year's too.
 func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 	item := SetupItem{Key: "calendar", Title: "工作日历", State: setupDone, Link: SetupLink{"工作日历", "/admin/calendars"},
 		Text: fmt.Sprintf("已有 %d 年的放假安排。", today.Year)}

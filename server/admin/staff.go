@@ -82,8 +82,8 @@ func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	return rest.Answer(v), err
 }
 
-// importStaff adds what the administrator has seen in the report. The response holds passwords and is therefore not
-// stored for a retry; a retry finds everything in place and adds nothing.
+// importStaff stores an uploaded table's units, accounts and posts, and proposes what needs a second person. It refuses a table with
+// errors, or one that differs from the checked report. The response holds the new passwords, so it is not stored for a retry.
 func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, change, err := s.readStaff(ctx, in)
 	switch {

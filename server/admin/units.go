@@ -49,8 +49,8 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
-// Place returns a new unit with its position in the tree. It refuses a code that is taken, a blank name and an invalid
-// parent.
+// Place validates in and returns it as an unsaved unit with its path and district in the tree units. It refuses a code that is
+// taken, a blank name, and a parent that is unknown, disabled or of the wrong level.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
 		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)

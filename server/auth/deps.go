@@ -67,7 +67,7 @@ func New(d Deps) *Service {
 	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: sleep}
 }
 
-// Module returns the service's routes and pages. features supply their menu entries.
+// Module returns the service's routes and pages. It also stores features in s, to build users' menus from their entries.
 func (s *Service) Module(features []module.Module) module.Module {
 	s.features = features
 	m := module.Module{Name: "auth", Routes: s.routes()}

@@ -100,7 +100,7 @@ func newHasher(params *argon2id.Params) hasher {
 	return hasher{params: params, slots: make(chan struct{}, maxConcurrentHashes), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
 }
 
-// matches compares a password with a hash. The empty hash matches nothing, in the same time.
+// matches reports whether password has the given hash. An empty hash never matches, but takes as long to check as a real one.
 func (g hasher) matches(ctx context.Context, password, hash string) (bool, error) {
 	select {
 	case g.slots <- struct{}{}:
@@ -143,8 +143,8 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
 }
 
-// signIn starts the session of a user whom a password or the identity provider has authenticated, after checking the second factor. kept
-// names the values to carry over from the previous session.
+// signIn checks the second-factor code of an authenticated user, refuses one without a post, audits the sign-in and starts the
+// session. It records notice as the version of the privacy notice seen. kept names the values to keep from the previous session.
 func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
 	if err := s.checkSecondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
@@ -192,8 +192,8 @@ func (s *Service) Throttle(ctx context.Context, action, address string, pause ti
 	return n > 0, err
 }
 
-// IsPassword reports whether a password matches an account's hash, subject to the lockout. The attempt is counted
-// first. The counters are reset if the password is right, and the attempt is uncounted if it could not be checked.
+// IsPassword reports whether password matches hash, and counts the attempt against login; during a lockout it returns a refusal.
+// A right password resets the counters, and an attempt whose password could not be checked is not counted.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
 	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
 	if err := s.countAttempt(ctx, account, pair, math.MaxInt32); err != nil {
@@ -209,8 +209,8 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-// countAttempt counts a sign-in attempt under two keys: the account, and the pair of account and address. It refuses after
-// maxAttempts on the pair or limit on the account, and sleeps after slowAfter on the account.
+// countAttempt counts a sign-in attempt under two counter keys: account, and pair (account and address). It refuses after
+// maxAttempts on pair or limit on account, and delays the request once account has more than slowAfter attempts.
 func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
 	n, last, err := s.Logins.CountLoginAttempt(ctx, pair, now, LockFor, maxAttempts)
@@ -240,7 +240,7 @@ func errLocked(left time.Duration) error {
 		RetryIn(int(left.Seconds()) + 1)
 }
 
-// uncountAttempt uncounts an attempt, even if its request has been cancelled.
+// uncountAttempt takes back the attempt that countAttempt counted under the two keys, even if the request has been cancelled.
 func (s *Service) uncountAttempt(ctx context.Context, account, pair string) error {
 	ctx = context.WithoutCancel(ctx)
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))

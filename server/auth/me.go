@@ -97,7 +97,7 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	return s.describeSession(ctx, who)
 }
 
-// hasPublicPassword reports whether this is the demonstration rather than a training district, whose accounts are real people's.
+// hasPublicPassword reports whether this is a demo that shows its password on the login page. A training district does not.
 func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
 
 // listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.

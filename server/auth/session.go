@@ -116,11 +116,11 @@ func (w cookieFilter) Write(b []byte) (int, error) {
 	return w.ResponseWriter.Write(b)
 }
 
-// Unwrap is for http.ResponseController.
+// Unwrap returns the underlying ResponseWriter, which http.ResponseController needs.
 func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// MayHaveSession refuses to start a session over unencrypted HTTP from a remote machine, where the cookie could be
-// intercepted.
+// MayHaveSession returns a refusal if r came over plain HTTP from a remote machine, where a session cookie could be intercepted.
+// It returns nil otherwise, and always in a public demo or if PlainHTTP is set.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
 	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || known && from.IsLoopback() {

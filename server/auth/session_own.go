@@ -29,7 +29,7 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 
 // StoredSession is a decoded session from the store.
 type StoredSession struct {
-	name   string // in the store
+	name   string // the session's key in the store
 	values map[string]any
 }
 

@@ -15,9 +15,9 @@ import (
 // ProofLifetime is how long after a sign-in or re-authentication irreversible actions are allowed.
 const ProofLifetime = 10 * time.Minute
 
-// RequireProof demands re-authentication before an irreversible action, unless the user authenticated within
-// ProofLifetime. It applies to users with a second factor, and to all others if the sign-in rules say so. The console
-// then calls reauthenticate and repeats the request with the same idempotency key.
+// RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within ProofLifetime; a workplace
+// sign-in without a second factor does not count. Users without a second factor pass unless the sign-in rules say otherwise. The
+// console then calls reauthenticate and repeats its irreversible request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }

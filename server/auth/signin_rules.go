@@ -76,8 +76,8 @@ func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, e
 	return r.Factor && slices.ContainsFunc(posts, access.InRole(procedure.SeparatedRoles()...)), err
 }
 
-// pendingSetup returns the setup step that a user must complete after signing in, or "" if there is none. Sessions that
-// already exist are not interrupted.
+// pendingSetup returns what a user must do first after signing in: access.FirstPassword (change the password), access.FirstFactor
+// (set up a second factor) or "". withoutPassword means an SSO or workplace sign-in, which never requires a password change.
 func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []record.Post, withoutPassword bool) (string, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil {
@@ -117,7 +117,7 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	return err
 }
 
-// isFormerPassword reports whether a password is among the previous ones that the rules forbid, and how many those are.
+// isFormerPassword returns how many previous passwords the sign-in rules forbid, and whether password is one of the user's.
 func (s *Service) isFormerPassword(ctx context.Context, user, password string) (int, bool, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil || r.Former == 0 {

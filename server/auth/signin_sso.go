@@ -70,8 +70,8 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 	return rest.Answer(offer), nil
 }
 
-// newSSOAttempt builds an authentication request. A sign-in counts as re-authentication for some minutes, so where the
-// rules require that, the provider must prompt the user too.
+// newSSOAttempt builds the request to the identity provider for a browser's secret, or refuses if SSO is off or HTTP is insecure.
+// If the rules require re-authentication, the request makes the provider prompt the user, because a sign-in counts as one.
 func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, procedure.ErrNotFound
@@ -107,8 +107,8 @@ func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest
 	return s.finishExternal(ctx, in.Body, s.authenticateSSO, errSSOFailed)
 }
 
-// finishExternal completes a sign-in in which another system has authenticated the user. That replaces the password only: a second factor
-// is still required, and errStale refuses a code that comes too late.
+// finishExternal starts the session of an SSO or workplace sign-in. A first request, without in.Code, calls authenticate. A user
+// with a second factor then sends in.Code in a second request, which gets errStale if it comes after ssoCodeTimeout.
 func (s *Service) finishExternal(ctx context.Context, in SSOInput, authenticate func(context.Context, SSOInput) error, errStale error) (*rest.Reply[Me], error) {
 	if in.Code == "" {
 		if err := authenticate(ctx, in); err != nil {
@@ -169,8 +169,8 @@ func (s *Service) auditFailedSSO(ctx context.Context) error {
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
 }
 
-// findOrBindAccount returns the account of an identity. The first time it finds or creates the account by login and binds it; from then
-// on it finds it by subject.
+// findOrBindAccount returns the ID of the account bound to an SSO identity. On a first sign-in it finds the account by login, or
+// creates it if who.Welcome is set, and binds it; it then refuses an account that is missing or disabled.
 func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (string, error) {
 	bound, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {

@@ -52,7 +52,7 @@ func workplaceState(secret string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// workplaceEntry returns how a page starts a sign-in in the app. It refuses if there is no app, or if no session may start.
+// workplaceEntry returns the URL or IDs with which a page signs in through the workplace app. It refuses without an app or TLS.
 func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
 	if s.Workplace == nil {
 		return workplace.Entry{}, procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
@@ -74,7 +74,7 @@ func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) 
 
 var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed", "这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
 
-// authenticateWorkplace redeems the app's authorisation code, and starts a pending session for its account.
+// authenticateWorkplace redeems the app's authorisation code and starts a pending session. It limits the attempts per address.
 func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error {
 	entry, err := s.workplaceEntry(ctx, in.Secret)
 	if err != nil {

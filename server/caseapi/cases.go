@@ -33,8 +33,8 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 
-// caseDeadline returns one clock with its day-by-day ledger. A recorded deadline has no ledger, so it is recomputed with the same
-// calendar and must come out the same.
+// caseDeadline returns one deadline of a case with its day-by-day ledger. It recomputes a missing ledger with the deadline's own
+// calendar version, and only logs a warning if that ends on another day.
 func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[record.Deadline], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

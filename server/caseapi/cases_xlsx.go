@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// casesXLSX exports all pages of the case list.
+// casesXLSX returns the filtered case list, of at most cases.MaxExported cases, as an Excel workbook.
 func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, error) {
 	f := s.caseFilter(*in)
 	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
@@ -72,7 +72,7 @@ func describeNextHolder(c record.Case) string {
 
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
-// caseWarning returns the most urgent remark on an open case, or "".
+// caseWarning returns the first warning that applies to an open case (stuck, overdue, paused, yellow card), or else "".
 func caseWarning(c cases.CaseRow, now time.Time) string {
 	switch {
 	case !c.State.Open():

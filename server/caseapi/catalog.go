@@ -44,7 +44,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	return rest.Answer(cards), nil
 }
 
-// listRoles returns all roles, in the order in which administrators choose from them.
+// listRoles returns the built-in roles that an administrator can grant, in the order in which the console offers them.
 func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView], error) {
 	views := []RoleView{}
 	for _, r := range procedure.GrantableRoles() {
@@ -53,7 +53,7 @@ func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView
 	return rest.Answer(views), nil
 }
 
-// decidingPosts lists the posts whose answer can end a case, in the order of the stages. The applicant's own post is not among them.
+// decidingPosts returns the titles of the posts, except the applicant's, that can end a case; for a poll, a phrase naming its voters.
 func decidingPosts(p procedure.Procedure) []string {
 	if p.Voters != "" {
 		return []string{"由" + p.Voters + "决定"}

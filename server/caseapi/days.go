@@ -19,7 +19,7 @@ type CaseDays struct {
 	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
 }
 
-// caseDays returns the timeline of a case: the days on which steps were done, and those that are planned.
+// caseDays returns the done and planned days of a case's steps. It returns not found if the procedure does not plan by dates.
 func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[CaseDays], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -50,7 +50,7 @@ func New(d Deps) *Service {
 	return &Service{Deps: d}
 }
 
-// Module returns what the service adds to the program.
+// Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "cases", Routes: append(s.routes(), s.documentRoutes()...), Documents: s.documentKinds()}
 }

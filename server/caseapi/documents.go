@@ -65,7 +65,7 @@ type CasesQuery struct {
 	Cases []string `query:"case" required:"true" minItems:"1" maxItems:"200" doc:"numbers of cases"`
 }
 
-// numbers returns each case once, in the order given.
+// numbers returns the requested case numbers without duplicates, in the order given.
 func (q CasesQuery) numbers() (all []string) {
 	for _, number := range q.Cases {
 		if !slices.Contains(all, number) {
@@ -132,8 +132,8 @@ func streamWord(file *document.File, err error) (*rest.Stream, error) {
 	return streamDocument(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
 }
 
-// streamDocument sends what write produces. If that fails, the connection is aborted, so that a partial document cannot be taken for the
-// whole.
+// streamDocument returns a response with one extra header, set to value, whose body write produces. If write fails, the
+// connection is aborted, so that a partial document cannot be taken for the whole.
 func streamDocument(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
 	return &rest.Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", mediaType)

@@ -119,7 +119,7 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 // namedPeople matches the logins and names of procedure.Actor and procedure.Holder anywhere in an event's JSON.
 var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
 
-// recordFiles returns the archive's files for the form and the verified events, as JSON and as text, and the list of people named.
+// buildFormAndEventFiles returns archive files by name: the form, the verified events as JSON and as text, and the people named.
 func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
 	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
 	if err != nil {
@@ -164,8 +164,8 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 // oneLine collapses whitespace, so that user input cannot forge a line of the file.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// addAttachmentFiles adds a case's attachments, notices and their index to an archive. The files are numbered, because a file name could
-// not be blacked out.
+// addAttachmentFiles adds a case's attachments to the spool, and its notices, their authors' names and an index to files. It numbers
+// the files, because a file name could not be blacked out, and returns archive.ErrTooLarge beyond archive.MaxBytes.
 func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {

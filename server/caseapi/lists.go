@@ -69,7 +69,7 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 	return rest.ReplyOf(s.findListHits(ctx, in))
 }
 
-// findListHits searches the items in force, with the same matcher that checks forms.
+// findListHits returns the list items in force that match the query, or errNoList if none does and no list was ever imported.
 func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.currentListWithPresentNames(ctx, in.District)
 	if procedure.IsNotFound(err) {
@@ -120,7 +120,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	return rest.Answer(a), err
 }
 
-// withStartDay adds the first day to an answer about admitted work that has not begun, and turns "yes" into "ask".
+// withStartDay adds the earliest start day of hits to a's text and turns "yes" into "ask", if that day is after today.
 func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	var starts []string
 	for _, h := range hits {
@@ -141,8 +141,8 @@ func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) L
 	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
 }
 
-// restrictToCommunities narrows the answer "yes" to the communities for which the work was admitted. It considers the caller's own
-// community, or all of the district if the active post is not in a community.
+// restrictToCommunities returns yes if the work of hits was admitted for the caller's community or, for a caller outside a
+// community, for all communities of the district. Otherwise it returns an "ask" answer that names the admitted communities.
 func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
 	units := access.From(ctx).Units()
 	var bound []string

@@ -50,7 +50,7 @@ type listImportInput struct {
 	}]
 }
 
-// listTable returns the list in force as a workbook to fill in, which is empty if there is no list.
+// downloadListWorkbook returns the district's task list (清单) as an Excel file to edit, without the items that cases admitted.
 func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
 	current, err := s.currentListOrEmpty(ctx, in.District)
 	if err != nil {
@@ -72,7 +72,8 @@ func (s *Service) currentListOrEmpty(ctx context.Context, district string) (reco
 	return list, err
 }
 
-// readList checks that the caller may change the district's list, and parses an uploaded list. It also returns the list in force.
+// readList parses an uploaded task list, and also returns the list in force. It refuses a caller who may not change the list.
+// answered is the JSON of the user's answers to the questions of an earlier check.
 func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
 	defer file.Close()
 	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
@@ -133,7 +134,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	return s.publishList(ctx, current, why, r.Items)
 }
 
-// publishList stores own, with the items that cases have admitted, as the version after current. It refuses an unchanged list.
+// publishList stores the items own, plus those that cases admitted, as the version after current. It refuses an unchanged list.
 func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
 	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {

@@ -16,7 +16,7 @@ var exifStarts = []struct {
 	gap  int
 }{{"Exif\x00\x00", 0}, {"eXIf", 0}, {"EXIF", 4}}
 
-// eraseMetadata erases the Exif and XMP data of a picture, except for its orientation. Other files stay as they are.
+// eraseMetadata overwrites a picture's Exif and XMP data in place, except for its orientation. Other files stay as they are.
 func eraseMetadata(mediaType string, content []byte) {
 	if !strings.HasPrefix(mediaType, "image/") {
 		return

@@ -37,6 +37,7 @@ func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.Tas
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
 }
 
+// returnPreparation sends a preparation (代拟稿) back, unsigned and with a reason, to the assistant who drafted it.
 func (s *Service) returnPreparation(ctx context.Context, in *rest.IDBody[PreparationReturn]) (*rest.Done, error) {
 	return &rest.Done{}, s.Cases.ReturnPreparation(ctx, in.ID, in.Body.Reason)
 }

@@ -148,7 +148,7 @@ func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[Connecti
 	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
-// applyChange validates and stores a connection's settings, with an audit entry titled what. The reply holds a new signing secret.
+// applyChange validates and stores a connection's settings, with an audit entry titled what. Only a new secret is returned.
 func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
 	c, err := s.validateChange(ctx, old, change)
 	if err != nil {

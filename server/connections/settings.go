@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// validateChange returns a connection with new settings, or a refusal. Unchanged settings are not checked again, so that a connection
-// which has stopped working can still be disabled.
+// changedConnection validates change and returns old with it applied, with a new signing secret if one is needed or requested.
+// An unchanged URL or account is not checked again, so that a connection which has stopped working can still be disabled.
 func (s *Service) validateChange(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
 	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
@@ -44,7 +44,7 @@ func (s *Service) validateChange(ctx context.Context, old record.Connection, cha
 	return c, nil
 }
 
-// bearerToken returns a token without the scheme that people paste with it.
+// bearerToken returns a pasted token without surrounding spaces and without a leading "Bearer".
 func bearerToken(typed string) string {
 	if words := strings.Fields(typed); len(words) == 2 && strings.EqualFold(words[0], "Bearer") {
 		return words[1]

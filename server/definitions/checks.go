@@ -11,7 +11,7 @@ import (
 
 // The paths of a definition are what takes memory and rehearsal time, so both are bounded by the number of their steps.
 const (
-	maxSteps       = 300_000 // of one definition
+	maxSteps       = 300_000 // the most steps in all paths of one definition
 	maxCachedSteps = 400_000
 	maxCachedTexts = 32
 )
@@ -26,7 +26,7 @@ type checkResult struct {
 	steps        int
 }
 
-// checkDefinition checks the text of a definition, and lists its paths if it has no flaws. More than maxSteps steps are a flaw.
+// checkDefinition checks d by itself, and lists its paths if it has no flaws. Paths of over maxSteps steps in all are a flaw.
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.Check(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
@@ -51,7 +51,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 // for the whole of a long one.
 type cpuTurn chan struct{}
 
-// do waits for the turn and runs work. It returns the context's error if ctx ends first.
+// do runs work once no other work holds the semaphore t. It returns the context's error if ctx ends first.
 func (t cpuTurn) do(ctx context.Context, work func() error) error {
 	select {
 	case t <- struct{}{}:

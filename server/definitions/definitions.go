@@ -119,7 +119,7 @@ var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found
 type loadedDefinition struct {
 	record.Definition
 	text    *flow.Definition
-	inForce *flow.Definition // nil: none
+	inForce *flow.Definition // the version in force; nil if none is published
 }
 
 // loadDefinitions returns all definitions of the caller's district.
@@ -236,7 +236,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	return rest.Answer(view), nil
 }
 
-// diffDefinitions returns the differences between text and the version before it, or its template if before is nil.
+// diffDefinitions returns the changes from before to text. A nil before stands for text's template; without one it returns nil.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
 		return nil
@@ -301,8 +301,8 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
 }
 
-// normalizeDraft checks the size of a definition sent by the editor, names its lines and restores its template, which the editor may not
-// change.
+// normalizeDraft changes text in place and returns it: it names the steps, and restores d's template, which the editor may not
+// change. It refuses a text larger than flow.MaxBytes.
 func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
@@ -312,7 +312,7 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 	return text, nil
 }
 
-// saveDraft saves a draft even if it has flaws, and cancels a pending request for review.
+// saveDraft saves a draft even with flaws, and cancels a pending review. A draft equal to the version in force is discarded.
 func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
@@ -344,7 +344,7 @@ func (s *Service) discardDraft(ctx context.Context, in *rest.KindBody[Revision])
 	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.auditEntry("放弃事项的草稿"))
 }
 
-// exportDefinition returns a published version, or else the current text, as a YAML file.
+// exportDefinition returns the requested version as a YAML file; for version 0, the draft or else the version in force.
 func (s *Service) exportDefinition(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {

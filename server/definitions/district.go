@@ -19,14 +19,14 @@ type NamedUnitRow struct {
 	Roles []procedure.Role `json:"roles"`
 }
 
-// ownPosts returns the custom posts that the definitions of a district can use.
+// usableCustomPosts returns the custom posts that the definitions of a district can use.
 func (s *Service) ownPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
 	units := access.From(ctx).Units()
 	all, err := s.Reader.CustomPosts(ctx)
 	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
 }
 
-// addDistrictChoices adds to the editor's choices the district's own posts, its units and its connections.
+// addDistrictChoices adds the district's custom posts, units and connections to list, for the editor to choose from.
 func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) error {
 	district := access.From(ctx).District
 	own, err := s.ownPosts(ctx, district)
@@ -91,8 +91,8 @@ type districtView struct {
 	drafted procedure.Procedure
 }
 
-// Unit returns a unit, or the unit into which it was merged, with its present and former names. It reports whether that unit is in
-// the district.
+// Unit returns the unit with code, or the one into which it was merged, and whether that is in the district. The result's
+// Known field has the present and former names of the unit with code.
 func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	u, now := v.units[code], v.Successor(code)
 	known := []string{u.Name}
@@ -105,7 +105,7 @@ func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
 }
 
-// Votes returns the most and the fewest holders that one case of the draft asks in a seat.
+// Votes returns the largest and the smallest number of holders that seat can yield in one case of the drafted procedure.
 func (v districtView) Votes(seat procedure.Seat) (most, least int) {
 	return v.Roster.Votes(v.drafted, seat)
 }

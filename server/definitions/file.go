@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// readFile reads a definition from the text of a file, or from its bytes in whichever encoding an editor has saved them.
+// parseDefinitionFile parses a definition from text, or from saved, a file's bytes in UTF-8, UTF-16 or GBK. It refuses both at once.
 func readFile(text string, saved []byte) (*flow.Definition, error) {
 	if len(saved) == 0 {
 		return flow.Read([]byte(text))

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// linkFindings checks a draft against the procedures that it opens and those that open it.
+// checkLinkedProcedures checks a draft against its child and parent procedures. Sample applicants are taken from posts.
 func (s *Service) linkFindings(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {
@@ -93,8 +93,8 @@ func sampleApplicant(roles []procedure.Role, district string, posts []record.Pos
 	return who
 }
 
-// checkOpen validates a line that opens a child case: first against the child's schema, then by running the child's own check on the
-// values that the definition determines.
+// checkChildStep checks step l of d, which opens a child case, against the child's schema and, if who has a unit, by running intake
+// on sample forms filed by who. If the intake refuses all samples, that is a flaw; if only some, a warning.
 func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
 	who procedure.Filer) (flaws, warnings []flow.Flaw, err error) {
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {

@@ -71,8 +71,8 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 
 var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
 
-// orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Like publishing, the
-// order waits for a second person where the three officers have been appointed.
+// orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Where an
+// administrator, an operator and an auditor have been appointed, the order is only proposed to a second person.
 func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[MigrationRequest]) (*rest.Reply[MigrationView], error) {
 	d, last, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
@@ -147,7 +147,7 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
 }
 
-// continueMigration moves the next cases of an order that is in force. Each case has one command, so the request can be repeated.
+// continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No case is moved twice.
 func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*rest.Reply[MigrationView], error) {
 	_, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil || m.State != record.MigrationRunning {
@@ -170,7 +170,7 @@ func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*re
 	return migrationView(ctx, m), cmp.Or(err, failed)
 }
 
-// migrateCase moves one case to the new version and records the outcome in c, unless it returns an error.
+// migrateCase moves one case to m's version and sets c.Moved, or c.Refusal if the case cannot move. A refusal is not an error.
 func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) error {
 	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)

@@ -60,7 +60,7 @@ type Retirement struct {
 	Retired  bool  `json:"retired"`
 }
 
-// proveDefinition validates a draft and simulates one of its paths. It never writes.
+// checkAndSimulateDraft validates the definition in the request and simulates one of its paths. It never writes.
 func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
@@ -153,8 +153,8 @@ func (s *Service) loadRoster(ctx context.Context, district string) (*vacancy.Ros
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
-// rehearseDraft starts or continues the rehearsal of a draft, and waits for it for at most within. It refuses a draft that has a flaw, or
-// a path that cannot be simulated.
+// rehearseDraft starts or joins the background rehearsal of a draft's paths, and returns its progress after at most within.
+// It refuses if there is no draft, if the draft has a flaw, or if a path cannot be simulated.
 func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
 		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
@@ -201,8 +201,8 @@ func (s *Service) requireRehearsedDraft(ctx context.Context, d loadedDefinition)
 	return err
 }
 
-// publishDefinition puts a draft in force. Where the three officers have been appointed it waits for a second person: a definition says
-// who decides, and who reads what.
+// publishDefinition puts a draft in force once its rehearsal passes. Where an administrator, an operator and an auditor have been
+// appointed, it only proposes the draft to a second person, because a definition says who decides and who reads what.
 func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {

@@ -22,7 +22,7 @@ type RehearsalProgress struct {
 
 // rehearsal is a background job that plays all paths of a draft.
 type rehearsal struct {
-	key    string // all that its result depends on
+	key    string // identifies the inputs: the definition's digest and the roles that are held
 	done   atomic.Int64
 	cancel context.CancelFunc
 	ended  chan struct{}
@@ -42,8 +42,8 @@ func newRehearsals(t cpuTurn) *rehearsals {
 	return &rehearsals{turn: t, slots: make(chan struct{}, maxRehearsals), latest: map[procedure.Kind]*rehearsal{}}
 }
 
-// await starts a rehearsal unless one with that key exists, and waits until it ends or ctx does. The job outlives ctx. A failure is
-// reported and then forgotten, so that the next request tries again.
+// startAndWait starts a rehearsal (see start) unless one with key exists, and returns its progress when it or ctx ends. The job
+// outlives ctx. A failure is returned once and then forgotten, so that the next request tries again.
 func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error) (RehearsalProgress, error) {
 	progress := RehearsalProgress{Total: total}
 	r := rs.current(kind, key)
@@ -71,14 +71,14 @@ func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string
 	}
 }
 
-// current returns a procedure's rehearsal if it has the given key. Otherwise it cancels that rehearsal and returns nil.
+// findOrCancelStale returns a procedure's rehearsal if it has the given key. Otherwise it cancels that rehearsal and returns nil.
 func (rs *rehearsals) current(kind procedure.Kind, key string) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	return rs.currentLocked(kind, key)
 }
 
-// currentLocked is current for a caller that holds rs.mu.
+// findOrCancelStaleLocked is findOrCancelStale for a caller that holds rs.mu.
 func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal {
 	r := rs.latest[kind]
 	if r == nil || r.key == key {
@@ -89,7 +89,8 @@ func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal 
 	return nil
 }
 
-// start runs a rehearsal in the background, unless one with that key exists. It releases the slot that its caller has acquired.
+// start returns the procedure's rehearsal with key, or starts one that calls play for paths 0 to total-1 in the background.
+// The caller must have acquired one of rs.slots, which is released when the new job ends, or at once if none is started.
 func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play func(context.Context, int) error) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// deskOf returns the desk at which a post answers feedback, or "". A user who is an administrator never answers for oversight, even with
-// such a post: that desk takes the complaints about administrators.
+// deskOf returns the group that a post answers feedback for (its desk: administrators or oversight), or "". A user who has an
+// administrator's post in all never answers for oversight, which takes the complaints about administrators.
 func deskOf(post record.Post, all []record.Post) record.FeedbackDesk {
 	administers := slices.ContainsFunc(all, func(p record.Post) bool { return p.User == post.User && p.Role == procedure.Admin })
 	switch {
@@ -68,13 +68,13 @@ func (r roster) receivedFilter(user string) record.FeedbackFilter {
 	return f
 }
 
-// nearestReaders returns the readers at the lowest level that has any.
+// nearestReaders keeps the readers whose area is that of the first one. readers must be sorted with the lowest level first.
 func (r roster) nearestReaders(readers []record.Post) []record.Post {
 	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.area(p) != r.area(readers[0]) })
 }
 
-// addressToHolders returns a copy of a message for each post's holder, by name. Messages hold neither the text nor the writer: they go to chat
-// groups and to deputies too.
+// addressToHolders returns one copy of m for each post, addressed to the user who holds it. m must hold neither the feedback's
+// text nor its writer, because messages also go to chat groups and deputies.
 func addressToHolders(m notify.Message, to []record.Post) (all []notify.Message) {
 	for _, p := range to {
 		m.To = procedure.Holder{Unit: p.Unit, User: p.User}

@@ -77,7 +77,7 @@ func cleanText(text string) (string, error) {
 	return strings.TrimSpace(text), nil
 }
 
-// daysBetween counts the midnights between two times.
+// daysBetween counts the midnights between two times. It returns 0 if to is before from.
 func daysBetween(from, to time.Time) int {
 	return max(0, int(calendar.DateOf(to).Start().Sub(calendar.DateOf(from).Start())/(24*time.Hour)))
 }
@@ -104,7 +104,7 @@ func (s *Service) list(ctx context.Context, r roster, f record.FeedbackFilter, p
 	return rest.Answer(page), err
 }
 
-// find returns the feedback with an id, if the filter admits it.
+// find returns the feedback with an id, or ErrNotFound if there is none that also matches f.
 func (s *Service) find(ctx context.Context, f record.FeedbackFilter, id string) (record.Feedback, error) {
 	f.ID, f.Limit = id, 1
 	page, err := s.Store.Feedback(ctx, f)
@@ -146,7 +146,7 @@ func (s *Service) countWaiting(ctx context.Context, _ *rest.None) (*rest.Reply[F
 	return rest.Answer(FeedbackCount{Waiting: n}), err
 }
 
-// listReaders returns the people at both desks who would read the caller's feedback.
+// listReaders returns the administrators and the oversight officers who would read the caller's feedback.
 func (s *Service) listReaders(ctx context.Context, r roster) ([]FeedbackReader, error) {
 	who, all := access.From(ctx), []FeedbackReader{}
 	for _, desk := range []record.FeedbackDesk{record.DeskAdmin, record.DeskOversight} {
@@ -206,6 +206,7 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell)
 }
 
+// withdrawFeedback withdraws the caller's own unanswered feedback, and erases its text.
 func (s *Service) withdrawFeedback(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	f, err := s.find(ctx, record.FeedbackFilter{User: access.From(ctx).User.ID}, in.ID)
 	if err != nil {

@@ -24,7 +24,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 	return err
 }
 
-// remind notifies all current readers of overdue feedback, including those of the city and new holders of a post.
+// remind notifies all current readers, also the city's, of waiting feedback whose last notification is older than remindEvery.
 func (s *Service) remind(ctx context.Context, now time.Time) error {
 	due, err := s.Store.FeedbackNotifiedBefore(ctx, now.Add(-remindEvery))
 	if err != nil || len(due) == 0 {

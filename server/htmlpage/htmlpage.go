@@ -31,13 +31,12 @@ func Screen(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 	return Template{template.Must(page.Funcs(funcs).ParseFS(files, patterns...))}
 }
 
-// Wall parses a page like Screen, for a list that is also printed with close rows on A4.
+// Wall parses a page like Screen, and adds the compact A4 print layout for long lists that are posted on a wall.
 func Wall(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 	return Template{template.Must(Screen(files, funcs, patterns...).page.ParseFS(layouts, "wall.html"))}
 }
 
-// Send renders the page with data and responds with it, under the site's base path. No page is cached. If rendering fails, it
-// responds with the error.
+// Send renders the page with data and responds with it, with caching forbidden. If rendering fails, it responds with the error.
 func (t Template) Send(g *gin.Context, log *slog.Logger, status int, data any) {
 	ctx := g.Request.Context()
 	var out bytes.Buffer

@@ -35,12 +35,13 @@ type ChannelPlanInput struct {
 	Routes []RouteInput `json:"routes" maxItems:"100"`
 }
 
-// ownPlan returns the plan in force in the caller's area.
+// callerChannelPlan returns which channels the caller's area uses for each kind of message.
 func (s *Service) ownPlan(ctx context.Context) (notify.Plan, error) {
 	plans, err := s.Notifying.Messages.NotifyPlans(ctx)
 	return plans.At(access.From(ctx).Area), err
 }
 
+// routeViews lists every kind of message with its channels under p and its default channels.
 func routeViews(p notify.Plan) []RouteView {
 	var list []RouteView
 	for _, k := range notify.Kinds() {

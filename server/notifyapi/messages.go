@@ -31,6 +31,7 @@ func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.D
 	return &rest.Done{}, s.Notifying.Messages.MarkMessageRead(ctx, access.From(ctx).User.ID, in.ID, s.Clock.Now())
 }
 
+// markMessagesRead marks the caller's in-app messages as read, up to and including the one that the request names.
 func (s *Service) markMessagesRead(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
 	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
 }

@@ -15,6 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// channelViews lists every external channel, with whether it is configured.
 func (s *Service) channelViews() []ChannelView {
 	var list []ChannelView
 	for _, c := range notify.ExternalChannels() {
@@ -136,6 +137,7 @@ func (s *Service) listTemplates(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(out), err
 }
 
+// templateView returns the template of kind k: the text in edits if there is one, and otherwise the built-in text.
 func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 	own := notify.Default(k)
 	v := TemplateView{Kind: k, Title: k.Title(), Subject: own.Subject, Text: own.Text, Default: TemplateWords{Subject: own.Subject, Text: own.Text}}

@@ -46,7 +46,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	return s.getBatch(ctx, &rest.IDPath{ID: b.ID})
 }
 
-// validateBatch refuses an order that cannot apply to any case, and returns a description of what it asks for.
+// validateBatch refuses a batch whose filter, repair and parameters do not fit. It returns the target and days as text, or "".
 func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
 	action, _ := order.Remedy.Action()
 	switch {
@@ -97,7 +97,7 @@ func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*
 	return rest.Answer(offers), nil
 }
 
-// batchView returns a batch with the actions that a user may take: watchers only read, operators act.
+// batchView returns a batch with whether who may now confirm, run, stop or resume it.
 func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
 	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
@@ -149,8 +149,8 @@ func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision])
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// startBatch starts a batch. Its running state is stored first; if the engine is unreachable now, housekeeping starts
-// it later.
+// startBatch stores a batch as running and asks the engine to run it; what is ops.BatchRun or ops.BatchResume. If the engine is
+// unreachable, that is only logged, and housekeeping starts the batch later.
 func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision], what string) (*rest.Reply[BatchView], error) {
 	out, err := s.actOnBatch(ctx, in.ID, ops.BatchAct{What: what, Version: in.Body.Version, Text: in.Body.Text})
 	if err != nil {
@@ -164,7 +164,7 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 	return out, nil
 }
 
-// actOnBatch applies an action to a batch in the caller's name, after checking the rule of the second person.
+// actOnBatch confirms, runs, resumes or stops a batch in the caller's name, as a says, if requireSecondForBatch allows it.
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
 	who := access.From(ctx)
@@ -177,8 +177,8 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	return rest.Answer(batchView(who, b)), err
 }
 
-// requireSecondForBatch requires re-authentication for an irreversible batch, and checks that its confirmer is neither its author nor the
-// user who runs it.
+// requireSecondForBatch requires re-authentication for the action what on an irreversible batch, and a confirmer who is neither
+// its author nor its runner. It allows stopping, and does not refuse a batch that has no confirmer yet.
 func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
 	if what == ops.BatchStop {
 		return nil

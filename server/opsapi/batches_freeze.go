@@ -85,7 +85,8 @@ func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *case
 	}
 }
 
-// selectCase adds a case to f, or each of its open tasks. A stage, if given, limits the tasks.
+// selectCase adds a case's open tasks to f, or the case itself if f takes whole cases or no task is open. With a stage, only
+// the open tasks of that stage count, and a case without any is left out.
 func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string, f *caseSelection) error {
 	a := ops.Affected{Number: kase.Number, Title: kase.Title}
 	if f.wholeCases && stage == "" {
@@ -142,7 +143,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 	}
 }
 
-// selectIncidentCases adds the cases of an incident to f. A case whose row is lost is taken from the incident's facts.
+// selectIncidentCases adds an incident's visible cases to f, or else the case that its facts name. It refuses a resolved one.
 func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
@@ -179,7 +180,7 @@ func (s *Service) describeCaseFilter(ctx context.Context, in BatchCases) string 
 	return joinFilterDescription(ctx, parts, in.Unit, in.Text)
 }
 
-// stageTitle returns the title of a stage of a procedure. With an empty kind it searches all procedures.
+// stageTitle returns the title of a procedure's stage, or name if it is unknown. An empty kind searches all procedures.
 func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 	for _, p := range s.Cases.Catalog() {
 		if stage, ok := p.Stage(name); ok && (kind == "" || p.Kind == kind) {

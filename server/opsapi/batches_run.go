@@ -89,7 +89,8 @@ func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []o
 	return items, nil
 }
 
-// skipSecondSeats skips all but one task of each 会签 in a batch that transfers its tasks to one holder, who may not sign twice.
+// skipDoubleSignatures marks as skipped all but the first transfer in each 会签 round, since the new holder may not sign twice.
+// acts[i] is the prepared action of items[i].
 func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 	given := map[string]bool{}
 	for i, a := range acts {
@@ -104,7 +105,7 @@ func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 	}
 }
 
-// dryRunItem sets an item's plan to what the order would do to its case (预演), or to why it would do nothing.
+// dryRunItem marks item as planned, with what the order would do, or as skipped, with why. a is zero for an engine repair.
 func (s *Service) dryRunItem(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
@@ -206,8 +207,8 @@ func itemKey(batch string, item ops.BatchItem) string {
 	return idempotency.SubKey(batch, item.Number+"\n"+item.Task)
 }
 
-// runItem applies a batch's repair to one case and returns the outcome. An error comes from the database, and the item is
-// retried.
+// runItem applies a batch's repair to one case, and returns the item's new state and result text. A refusal is such a result;
+// an error means that the item must be tried again.
 func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
 	var order RemedyOrder
 	if err := json.Unmarshal(b.Order, &order); err != nil {
@@ -261,7 +262,8 @@ func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder,
 	return s.Cases.Store(ctx, idempotency.ForKey(key), record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion)})
 }
 
-// itemOutcome converts the error of an item to its state and text. An internal error is logged and not shown.
+// itemOutcome returns an item's state and text for err: done for nil, skipped for a refusal, otherwise failed, which it logs.
+// It returns an error only if ctx has ended.
 func (s *Service) itemOutcome(ctx context.Context, order RemedyOrder, item ops.BatchItem, err error) (ops.ItemState, string, error) {
 	switch why := rest.Refusal(err); {
 	case why != "":

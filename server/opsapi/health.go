@@ -187,7 +187,7 @@ func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 	return v
 }
 
-// queryComponent queries one component with its own timeout. On failure it returns a sentence for the page, and logs the cause.
+// queryComponent calls ask with a timeout. On failure it logs the cause, and returns nil and a sentence about the component what.
 func queryComponent[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
 	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
@@ -207,7 +207,7 @@ func queryComponent[T any](ctx context.Context, s *Service, what string, ask fun
 
 var laneTitles = map[string]string{"workflow": "流程", "activity": "动作"}
 
-// view returns the statistics with a state, by the same thresholds as the detector.
+// view returns the queue statistics with the recent workers and a state: taken, slow (old backlog) or deserted (no worker polls).
 func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
 		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,

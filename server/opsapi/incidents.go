@@ -144,7 +144,7 @@ func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentR
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// assignIncident assigns an incident to a user who holds a watcher's post in its area.
+// assignIncident assigns an incident to an enabled user who holds a post of access.Watchers in the caller's monitored area.
 func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAssignment]) (*rest.Reply[IncidentView], error) {
 	area := monitoredArea(ctx)
 	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {

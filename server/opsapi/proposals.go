@@ -58,8 +58,8 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	return no, nil
 }
 
-// confirmAdminChange applies an approved change to an account, a post or the rules. If it changes how a user signs in, it ends that
-// user's sessions, which the finder of a lost phone may have.
+// confirmAdminChange requires re-authentication, then approves and applies a proposed change to an account, a post or the rules.
+// If it changes how a user signs in, it ends that user's sessions, which the finder of a lost phone may have.
 func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
@@ -135,7 +135,8 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	return v, nil
 }
 
-// hasDecider reports whether any serving officer may decide a change to an account or a post.
+// hasDecider reports whether any officer could decide p: one in another role than the proposer's, who neither proposed nor is the
+// subject of w, the proposed change to an account or a post.
 func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watched) (bool, error) {
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil {
@@ -209,8 +210,7 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	return procedure.Conflictf("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
-// loadProposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
-// open: it can be declined and made again.
+// loadProposer returns the principal who made a proposal, in the post held then. It refuses if that user has left the post.
 func (s *Service) loadProposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
 	if who == nil && err == nil {

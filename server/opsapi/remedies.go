@@ -64,7 +64,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 	return offers, nil
 }
 
-// restrictToCase sets the action's inputs and refusal from what one case allows.
+// restrictToCase sets o.Needs and o.WhyNot from how case m offers action, on task (which may be nil) or on the whole case.
 func (o *RemedyAction) restrictToCase(m cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := m.CaseActions()
 	if task != nil {
@@ -79,8 +79,8 @@ func (o *RemedyAction) restrictToCase(m cases.Loaded, task *record.Task, action 
 	o.Needs.Ground, o.Needs.Removable = nil, nil
 }
 
-// restrictToIncidentNotices limits the notices to republish to those that the incident is about, and sets the missing days. A notice that
-// was never displayed has no text to republish, and the operator cannot write it for the organiser.
+// restrictToIncidentNotices keeps in o.Needs only the notices that an incident's facts name, and sets the minimum display days.
+// If none is left it sets o.WhyNot: a notice that was never displayed has no text, and the operator cannot write it.
 func (o *RemedyAction) restrictToIncidentNotices(facts map[string]string, notices []record.Notice) {
 	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
 		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
@@ -145,7 +145,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
 }
 
-// describeOrder returns exactly what an order asks for, for the second person who confirms it.
+// describeOrder tells the second person an order's return stage, its target, or the effect of abandoning. offers has stage titles.
 func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
@@ -172,7 +172,8 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	return strings.Join(parts, "；")
 }
 
-// selectRepairCases returns the cases of an incident that numbers names, or all of them if it is empty.
+// selectRepairCases returns those of an incident's first maxRepairedCases cases that numbers names; other numbers are ignored.
+// Empty numbers selects all, and is refused if there are more. An empty result is refused too.
 func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
 	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRepairedCases)
 	if err != nil {

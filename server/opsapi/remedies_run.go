@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// applyRepair applies an order to each case, runs the detectors and returns the outcome.
+// applyRepair applies an order to each case, runs the detectors, and returns the outcome, which it adds to the incident's history.
 func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
@@ -80,8 +80,7 @@ func (s *Service) assessRepair(ctx context.Context, area string, l ops.Look, cas
 	return l.Judge(), nil
 }
 
-// findOtherBlocker finds another incident of the same kind that still blocks one of the tasks, or one of the cases that
-// have none.
+// findOtherBlocker returns another unresolved incident of i's kind that blocks one of cases (its task, if it names one), or nil.
 func (s *Service) findOtherBlocker(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
 	for _, a := range cases {
 		page, err := s.Incidents.Incidents(ctx, area, ops.Filter{Kind: i.Kind, Case: a.Number})
@@ -115,7 +114,7 @@ func (s *Service) blocksTask(ctx context.Context, incident string, a ops.Affecte
 	return true, nil
 }
 
-// recordOutcome appends to the history of an incident, and retries if another write came first.
+// recordOutcome appends a to an incident's history in the caller's name. It tries up to five times if other writes come first.
 func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
 	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()

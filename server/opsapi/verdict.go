@@ -99,7 +99,7 @@ func (v RunsView) conditions() []module.Condition {
 	return all
 }
 
-// machineIncidents returns the conditions for technical incidents only. Delays by people do not affect system health.
+// technicalIncidentConditions returns a line of the health page for each technical kind of incident that has unresolved ones.
 func machineIncidents(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {

@@ -43,13 +43,13 @@ type RemedyAction struct {
 	Second  bool        `json:"second"` // a second person must confirm it
 	Allowed bool        `json:"allowed"`
 	WhyNot  string      `json:"why_not,omitempty"`
-	Needs   cases.Needs `json:"needs"` // beside a reason, which every remedy needs
+	Needs   cases.Needs `json:"needs"` // the inputs to ask for, besides the reason that every remedy needs
 }
 
 // RemedyResult is what a repair did.
 type RemedyResult struct {
 	Results []CaseRemedied `json:"results"`
-	Pending string         `json:"pending,omitempty"` // it waits for a second person, under this id
+	Pending string         `json:"pending,omitempty"` // the id of the proposal, if the repair waits for a second person
 	Mended  bool           `json:"mended"`            // the cause is gone: outcome is mended or gone
 	Outcome ops.Outcome    `json:"outcome,omitempty" enum:"mended,gone,waiting,stands,closed,unknown" doc:"empty: nothing is done yet"`
 	Until   *time.Time     `json:"until,omitempty" doc:"of waiting: a cause that is not seen until then is gone"`

@@ -121,6 +121,7 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 	return rest.Answer(v), nil
 }
 
+// add adds c's task and card counts to the row's cell of that column, which it creates if needed, and its tasks to u.Count.
 func (u *DueUnit) add(c record.DueCell) {
 	u.Count += c.Count
 	i := slices.IndexFunc(u.Cells, func(old DueCell) bool { return old.Column == c.Column })

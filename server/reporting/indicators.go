@@ -135,6 +135,7 @@ func isUnpublished(source indicators.Source, catalog []procedure.Procedure) bool
 	return !known && !source.Way.OfRegister()
 }
 
+// countCommunities counts the enabled communities at or below top.
 func countCommunities(top record.Unit, units map[string]record.Unit) int {
 	n := 0
 	for _, u := range units {

@@ -161,7 +161,7 @@ func causesOf(o record.Overview) (causes []OverviewCause) {
 	return causes
 }
 
-// groupByTopic sorts the procedures that have cases into the topics, in the order of the catalogue.
+// groupByTopic groups the counts of the procedures that have cases by topic, in catalogue order. others belong to no topic.
 func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
 	for _, t := range s.Topics {
 		topics = append(topics, OverviewTopic{Title: t.Title})

@@ -191,7 +191,7 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
 }
 
-// registerNames suggests names while a form is filled in: from the district in which the case would be filed.
+// suggestRegisterNames returns the row names of a register that match the typed text, from the districts of the user's posts.
 func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
 	all, reader := []string{}, registerReader(access.From(ctx))
 	for _, who := range access.From(ctx).InEachPost() {

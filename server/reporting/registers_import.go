@@ -147,7 +147,8 @@ func (s *Service) getRegisterTemplate(ctx context.Context, in *RegisterTargetCho
 	return rest.File(t.Register+"（空表）.xlsx", rest.XLSX, content), err
 }
 
-// readRegister reads a file, and compares it with the rows that the session reads. It also returns the name of the file.
+// compareUpload reports how an uploaded file differs from the register rows that the session may read, and returns its file name.
+// answers is the JSON of the user's answers to the questions of an earlier report. An empty or oversized file is refused.
 func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string) (registers.Report, string, error) {
 	upload, err := rest.TableUpload(file, answers, registers.MaxBytes)
 	if err != nil {
@@ -163,7 +164,7 @@ func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r register
 	return report, upload.Name, err
 }
 
-// loadStoredRows fills r with the register's columns, the rows that the session may read, and the identifier of rows.
+// loadStoredRows fills r with the register's columns, the rows that the session may read, and the row identifier (r.Identify).
 func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *registers.Register) error {
 	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
@@ -231,7 +232,7 @@ func importerName(ctx context.Context) string {
 	return cmp.Or(user.Name, user.ID)
 }
 
-// listImports lists the imports of the units for which a target imports, and of those that were merged into them.
+// listImports lists the imports into r by the units that r.Unit may import for, including units that were merged into those.
 func (s *Service) listImports(ctx context.Context, r registers.Register) ([]record.RegisterImport, error) {
 	var codes []string
 	for code := range r.Units {

@@ -30,8 +30,8 @@ func registerReader(who *access.Principal) record.RegisterReader {
 // withheldValue stands for a private value that the session may not read.
 var withheldValue = json.RawMessage(`"（保密）"`)
 
-// addPrivateCells fills in the private columns of rows from their cases. A register holds no private value: it shows what the page of the
-// case would show to the session, from the newest case that has a value.
+// addPrivateCells fills in the private columns of rows, which a register does not store, from the newest case that has a value.
+// A value that the session may not read on the case's page is replaced by withheldValue.
 func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow) error {
 	forms := map[string]caseForm{}
 	for i := range rows {
@@ -83,7 +83,7 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 	return nil
 }
 
-// cachedForm returns the form of a case as the session may read it, and caches it in forms.
+// cachedForm returns a case's form as the session may read it, and caches it in forms. An invisible case sets unseen, not an error.
 func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (caseForm, error) {
 	if form, known := forms[number]; known {
 		return form, nil

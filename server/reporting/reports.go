@@ -74,7 +74,7 @@ type KindFigures struct {
 type WaitFigures struct {
 	Court   string `json:"court"`
 	Count   int    `json:"count"`
-	Days    int    `json:"days"` // all together
+	Days    int    `json:"days"` // the total working days of the waits
 	Median  int    `json:"median"`
 	P90     int    `json:"p90"`
 	Longest int    `json:"longest"`
@@ -165,7 +165,7 @@ func sum[K comparable](counts map[K]int) int {
 // minMonths is how many months a report shows at least, because a single month shows no trend.
 const minMonths = 6
 
-// monthFigures returns the figures of each month up to the end of the period.
+// monthFigures returns the task figures of each month of f's period, preceded by earlier months to make at least minMonths.
 func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]MonthFigures, error) {
 	month := calendar.Date{Year: f.To.Year, Month: f.To.Month, Day: 1}.AddMonths(1 - minMonths)
 	if first := (calendar.Date{Year: f.From.Year, Month: f.From.Month, Day: 1}); first.Before(month) {

@@ -25,6 +25,7 @@ var figureHeads = []any{
 	"退回（次）", "退回率（%，舍去小数）", "黄牌（次）", "红牌（次）",
 }
 
+// cells returns the figures as spreadsheet cells in the order of figureHeads, or a single 0 if no task was counted.
 func (f Figures) cells() []any {
 	if f.Count == 0 {
 		return []any{0} // without tasks there are no statistics

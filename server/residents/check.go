@@ -26,7 +26,7 @@ type ComputedValue struct {
 	Problem string `json:"problem,omitempty" doc:"why the form would be refused"`
 }
 
-// withoutPersons hides the lookup of cases by identity number from an intake.
+// withoutPersons wraps flow.Reads so that an intake cannot look cases up by identity number.
 type withoutPersons struct{ flow.Reads }
 
 // computeForm returns the computed fields of a form. It stores nothing, and never looks an identity number up.
@@ -66,7 +66,8 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	return rest.Answer(values), nil
 }
 
-// resolveVersion returns the version that will validate a form, and its filer. A correction keeps the version and the day of its filing.
+// resolveVersion returns the published definition that validates b, and the filer. With a tracking code (a correction) it uses the
+// version and filing day of that case. Without one it uses the current version of b.Kind, which must be open to residents.
 func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Published, procedure.Filer, error) {
 	p, _ := s.Cases.Procedure(b.Kind)
 	who := procedure.Filer{Actor: procedure.ResidentOf(""), District: p.District}

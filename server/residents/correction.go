@@ -58,7 +58,7 @@ func (s *Service) loadVersionAndForm(ctx context.Context, k record.Case) (*flow.
 	return version, form, err
 }
 
-// isAnswerable reports whether a task is in a state in which a resident can answer it.
+// isAnswerable reports whether a resident could answer t: it is open, and not suspended, delegated (委派) or an added signer's.
 func isAnswerable(t record.Task) bool {
 	return t.State == record.TaskOpen && t.Owner == nil && t.Suspended == nil && t.Added == ""
 }
@@ -66,8 +66,8 @@ func isAnswerable(t record.Task) bool {
 // isCorrection reports whether the applicant gives this answer together with a corrected form.
 func isCorrection(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions adds what an applicant can do: correct and withdraw. It removes the follow-up question (回访) from a case that a
-// clerk has filed, since the clerk has seen its code.
+// addApplicantActions adds the available withdrawal and correction to f, and sets f.Application and the status sentence. If a clerk
+// filed the case, it removes the follow-up question (回访), since the clerk has seen the tracking code.
 func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
 	k, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
@@ -171,7 +171,8 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 // maxCorrections is how many corrections with new attachments one address may send before it must pause.
 const maxCorrections = 60
 
-// storeCorrection validates and stores a corrected application. Its attachments are stored only when the rest has passed.
+// storeCorrection validates the corrected form sent, and stores its new files and then the command that answers the task.
+// It refuses a correction that nobody asked for, or that has neither a change nor an opinion. Uploads are rate-limited.
 func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
 	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
@@ -224,8 +225,8 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 	return s.storeResidentCommand(ctx, filed, c)
 }
 
-// mergeForm returns the filed fields with the applicant's changes. Any other field that is sent is dropped, so that no refusal reveals
-// whether the applicant has guessed a field of the staff.
+// mergeForm returns the filed form with the applicant's editable fields taken from sent, and without the fields of later stages.
+// Other fields of sent are ignored, so that no refusal reveals whether the applicant has guessed a field of the staff.
 func (c *ResidentCorrection) mergeForm(d *flow.Definition, current, sent []byte) ([]byte, error) {
 	var own, others []flow.Field
 	for _, f := range d.Form {
@@ -242,7 +243,8 @@ func (c *ResidentCorrection) mergeForm(d *flow.Definition, current, sent []byte)
 	return json.Marshal(form)
 }
 
-// hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values.
+// hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values. If none remains, it
+// returns a refusal that sends the applicant to the counter.
 func (c *ResidentCorrection) hideStaffFindings(err error) error {
 	p := procedure.AsError(err)
 	if p == nil || len(p.Fields) == 0 {

@@ -173,8 +173,8 @@ func describeDisclosures(d *flow.Definition) string {
 // behind one address.
 const maxReports = 60
 
-// withResidentCaller returns a context whose caller is an anonymous resident. The idempotency key is the resident's secret and
-// officials see command IDs, so the call uses a key derived from it.
+// withResidentCaller returns a context whose caller is an anonymous resident of unit, with digest as the request's digest. It
+// replaces the idempotency key by a hash of it, because the key is the resident's secret and officials see command IDs.
 func withResidentCaller(ctx context.Context, unit, digest string) context.Context {
 	by := procedure.ResidentOf(unit)
 	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
@@ -233,8 +233,8 @@ func (s *Service) startCase(ctx context.Context, filing record.Command) {
 	}
 }
 
-// storeReport validates and stores a resident's report. The filing is written last: until then the code and the
-// pictures are unreachable.
+// storePublicFiling validates and rate-limits a resident's report or application, and stores its files, its tracking code and,
+// last, its filing command, which makes the others reachable. notice is the version of the privacy notice that was shown.
 func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentAttachment,
 	code string, notice int,
 ) (*record.Command, error) {

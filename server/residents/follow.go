@@ -197,7 +197,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	return rest.Answer(out), nil
 }
 
-// addTask adds a task's completed step, or the answers that the resident can give to it.
+// addTask adds to f a finished task's step or an open task's answers for the resident. An unfinished task sets the status sentence.
 func (f *Followed) addTask(t record.Task) {
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
@@ -242,7 +242,8 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeAnswer(ctx, filed, b) })
 }
 
-// sendOnce stores a resident's command unless its idempotency key already has one, sends it, and returns the updated case.
+// sendOnce calls store unless the idempotency key already has a command, sends the command, and returns the updated case.
+// If the workflow refuses the command, sendOnce records and returns errNotAsked instead of that refusal.
 func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func() (*record.Command, error)) (*rest.Reply[Followed], error) {
 	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store) // a correction can collide with another form of the same person

@@ -7,8 +7,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// addNotices adds what a case has published to its steps: the day and place of a meeting, its result. While nobody has a task, the latest
-// notice says where the case stands.
+// addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the latest step is
+// a notice and no task is unfinished, the status sentence of an open case names that notice.
 func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk) error {
 	notices, err := s.Cases.Reader.CaseNotices(ctx, desk.Case.Number)
 	for _, n := range notices {

@@ -141,7 +141,8 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	return s.raiseObjection(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
 }
 
-// raiseObjection stores and delivers an objection. Its code is stored first, and is useless until the command is stored too.
+// raiseObjection stores objection o to notice n under a tracking code, sends it to case k, and returns the receipt. It refuses a
+// late or blank objection, and rate-limits residents. The code is stored first, and is useless until the command is stored too.
 func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {

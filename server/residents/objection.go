@@ -32,7 +32,7 @@ type ResidentObjection struct {
 	Hint string `json:"hint" doc:"until when, and what follows"`
 }
 
-// availableObjection returns the objection that the resident of a case can raise now, or nil.
+// availableObjection returns what the resident can request now: to separate a merged case or reopen a completed one; else nil.
 func (s *Service) availableObjection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
 	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
 		return &ResidentObjection{FollowedAsk{k.Number, separate, "不是同一件事，或者还没有解决", true}, "提交以后，您报的事单独办理。"}, nil
@@ -79,7 +79,7 @@ func (s *Service) followReopenings(ctx context.Context, code string, filed recor
 	}
 }
 
-// reopenCase files a completed case again. A case has one key for that, so it is reopened once however often the resident asks.
+// reopenCase files and starts a new case that repeats a completed one, and returns the new case. A case is reopened only once.
 func (s *Service) reopenCase(ctx context.Context, filed record.Command, b ResidentAnswer) (*rest.Reply[Followed], error) {
 	call := rest.CallOf(ctx)
 	call.Key = reopeningKey(b.Code, b.Task)
@@ -128,7 +128,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
-// withEarlierCase returns an intake whose filing follows an earlier case.
+// withEarlierCase wraps intake so that its filing names the case earlier in Follows, and is limited to one such case (Most).
 func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
 	file := intake.File
 	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
@@ -139,7 +139,7 @@ func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
 	return intake
 }
 
-// requireFirstReport refuses a resident's own form that has the fields of a reopening.
+// refuseReopeningFields refuses a new form that contains a field which only the reopening of a case may set.
 func requireFirstReport(d *flow.Definition, form []byte) error {
 	var fields map[string]json.RawMessage
 	_ = json.Unmarshal(form, &fields) // the intake refuses one that cannot be read
@@ -151,8 +151,8 @@ func requireFirstReport(d *flow.Definition, form []byte) error {
 	return nil
 }
 
-// addLeadCaseSteps adds the steps of the cases into which a case was merged, and returns the number of the one that is being handled. It
-// omits everything about their residents: numbers, titles and follow-up questions.
+// addLeadCaseSteps adds to out the steps and status of the cases into which k was merged, without their numbers, titles and
+// follow-up questions. It returns the number of the case that is being handled, which is k's own if k was not merged.
 func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, k record.Case) (string, error) {
 	leads, err := s.Cases.Leads(ctx, k)
 	if err != nil || len(leads) == 0 {

@@ -52,8 +52,8 @@ func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.Ra
 	return fields, lists
 }
 
-// readAttachments matches uploaded files with the placeholders of a form, and checks their format and size. All residents act as one user, so
-// the form may name no attachment except those that the same field has in the form in force, which is nil for a filing.
+// readAttachments matches uploaded files with the placeholders of form, checks their number, format and size, and returns them. As
+// all residents are one user, it refuses any other id unless that field has it in current, the stored form (nil for a filing).
 func readAttachments(d *flow.Definition, form, current []byte, files []huma.FormFile) (all []sentAttachment, err error) {
 	for _, f := range files {
 		defer f.Close()

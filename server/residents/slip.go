@@ -20,7 +20,7 @@ type slipInput struct {
 	Number string `path:"number" maxLength:"64"`
 }
 
-// issueSlip gives a case a new tracking code, which replaces the former one: a lost slip stops working.
+// issueSlip gives a case a new tracking code, which invalidates the old one, audits this, and returns the slip to print (查询单).
 func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[ResidentSlip], error) {
 	m, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {

@@ -16,7 +16,7 @@ func (s *Service) smsField(d *flow.Definition) string {
 	return d.ResidentPhone()
 }
 
-// residentFields returns the fields of a public form, with the promise of text messages where they are sent.
+// residentFields returns a form's public fields. If SMS is on, the phone field's help adds that case number and result are texted.
 func (s *Service) residentFields(d *flow.Definition) []flow.Field {
 	fields := d.ResidentFields()
 	for i, f := range fields {

@@ -18,8 +18,8 @@ const (
 	MaxFile = 20 << 20
 )
 
-// ReadBody limits and validates the body of a write and returns its canonical form. An upload is only limited here; its
-// handler reads it with Upload. now is wall-clock time, for connection deadlines.
+// ReadBody limits and validates a JSON body, leaves it readable, and returns its canonical form. A multipart body is limited and
+// parsed for Upload, and gives nil, as does an operation without a body. now is wall-clock time, for connection deadlines.
 func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []byte, err error) {
 	if op.RequestBody == nil {
 		g.Request.Body = http.NoBody

@@ -20,8 +20,8 @@ type CommandResult[R any] interface {
 	SetPollPath(commands string) (pending bool)
 }
 
-// BindCommand binds a handler that stores a command under the request's idempotency key. The response has the status done, or 202
-// and a path to poll while the command is pending.
+// BindCommand binds a handler that stores a command under the request's idempotency key. done is the HTTP status of a finished
+// command; a pending one gets 202 and a path to poll.
 func BindCommand[I, R any, P CommandResult[R]](done int, h Handler[I, R]) Binder {
 	return Bind(func(ctx context.Context, in *I) (*StatusReply[R], error) {
 		result, err := h(ctx, in)

@@ -25,7 +25,7 @@ var labels = sync.OnceValue(func() map[string]string {
 	return all
 })
 
-// labelKey returns the most specific key that labels a field, or "" if there is none.
+// labelKey returns the first of "parent.name", "operation.name" and "name" that is a key of labels, or "" if none is.
 func labelKey(operation, parent, name string) string {
 	for _, key := range []string{parent + "." + name, operation + "." + name, name} {
 		if labels()[key] != "" {

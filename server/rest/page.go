@@ -26,7 +26,7 @@ func (p Page) Covers(path string) bool {
 	return path == p.Prefix || strings.HasPrefix(path, strings.TrimSuffix(p.Prefix, "/")+"/")
 }
 
-// PublicPages serves pages below urlpath.Public, compressed and within RequestTimeout.
+// PublicPages returns a Page below urlpath.Public that serves the requests which claims selects, with gzip and RequestTimeout.
 func PublicPages(proxies Proxies, serve gin.HandlerFunc, claims func(*http.Request) bool) Page {
 	pages := NewGin(proxies)
 	pages.NoRoute(serve)
@@ -61,5 +61,5 @@ func NewGin(proxies Proxies) *gin.Engine {
 	return engine
 }
 
-// Gin has its mode for the whole process. Debug mode prints every route to the standard output.
+// init puts Gin into release mode for the whole process, because debug mode prints every route to the standard output.
 func init() { gin.SetMode(gin.ReleaseMode) }

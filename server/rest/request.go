@@ -63,8 +63,8 @@ func (p Proxies) Client(r *http.Request) string {
 	return a.String()
 }
 
-// Unnamed reports whether a request was forwarded by a local proxy that is not configured as trusted, and returns its
-// address. A remote one needs no warning: nobody can sign in through it.
+// UntrustedLocalProxy returns the peer's address, and whether it is a loopback proxy that forwards without being configured as
+// trusted. A remote proxy needs no warning: nobody can sign in through it.
 func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
 	from, _ := Peer(r)
 	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.isTrustedPeer(r)
@@ -88,7 +88,7 @@ func Peer(r *http.Request) (netip.Addr, bool) {
 // UnnamedProxy remembers the first local proxy that forwards requests without being configured as trusted.
 type UnnamedProxy struct{ address atomic.Value }
 
-// Note records an address and reports whether it is the first.
+// Note records address unless one is recorded already, and reports whether it did.
 func (u *UnnamedProxy) Note(address string) bool { return u.address.CompareAndSwap(nil, address) }
 
 // Address returns the recorded address, or "" if there is none.

@@ -77,7 +77,8 @@ func SiteOf(ctx context.Context) Site {
 	return s
 }
 
-// Mount is the outermost middleware. It removes the base from a request that has it, so a gateway may pass the base on or remove it.
+// Mount is the outermost middleware: it puts s into the context and strips the base path, which a gateway may or may not pass on.
+// If framing is allowed, it also drops the cookies of cross-site requests that are not navigations.
 func (s Site) Mount(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r = r.WithContext(context.WithValue(r.Context(), siteKey{}, s))
@@ -117,8 +118,8 @@ func (s Site) Rebase(page []byte) []byte {
 	})
 }
 
-// CookieName returns the name of a session cookie over TLS. Browsers accept the prefix __Host- only for the whole host, which other
-// systems share below a gateway.
+// CookieName returns name, with the prefix __Secure- instead of __Host- if the site has a base path: browsers accept __Host- only
+// for the whole host, which other systems share below a gateway.
 func (s Site) CookieName(name string) string {
 	if s.Base == "" {
 		return name

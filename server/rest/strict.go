@@ -113,7 +113,7 @@ type parser struct {
 	names int
 }
 
-// canonicalize returns a value with sorted names, without white space, with normalised texts, and with numbers as written.
+// canonicalize parses JSON strictly and re-encodes it with sorted names, normalised texts, numbers as written and no white space.
 func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 	tree, err := p.parse(data)
 	if err != nil {
@@ -168,7 +168,7 @@ func (p *parser) parseValue(path string, depth int) (any, error) {
 // secretFields are the names of the inputs that hold passwords and tokens.
 var secretFields = []string{"password", "old", "new", "again", "secret", "token"}
 
-// normalizeField normalises the text at a path of the input. A password or a token stays as it was sent; a form has none.
+// normalizeField applies procedure.NormalizeText to the text at an input path, except to secretFields outside a case's form.
 func normalizeField(path, text string) string {
 	members := strings.Split(path, ".")
 	if slices.Contains(secretFields, members[len(members)-1]) && !slices.Contains(members, "form") {
@@ -279,11 +279,9 @@ var (
 	civilDay   = reflect.TypeFor[calendar.Date]()
 )
 
-// checkShape refuses names that the type does not have, in exactly this writing, and line breaks in fields that are one line.
-// A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines. The body's member "file" may have
-// text:"file": its reader then deals with byte order marks, line ends and control characters. It also refuses a day that is
-// out of range: a calendar.Date, or a text whose tag says format:"date". A required text whose handler has no refusal of its own for
-// white space says blank:"no".
+// checkShape compares parsed JSON with type t. It refuses unknown member names (case-sensitive), control characters, blank texts
+// tagged blank:"no", and days out of range (a calendar.Date, or format:"date"). Line breaks need the tag text:"lines".
+// Free JSON (a form) is not checked, nor are the characters of the body's member "file" with text:"file", which its reader handles.
 func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) error {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

@@ -47,7 +47,7 @@ var phrases = []phrase{
 	{regexp.MustCompile(`^expected object$`), "input.type", "应为一组字段"},
 }
 
-// translateMessage translates one message; a message that is not in the table is hidden, since it could show internals.
+// translateMessage returns the code and Chinese text of a validator message. An unknown one could show internals: it gets a generic text.
 func translateMessage(message string) (code, text string) {
 	for _, p := range phrases {
 		found := p.english.FindStringSubmatch(message)

@@ -89,7 +89,8 @@ var (
 	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "它的负责人、系统管理员或者运行监控"}
 )
 
-// authorizeAccount returns an account on which the session has a right, and a context in the post that the audit log should name.
+// authorizeAccount loads a service account and refuses a session without the right need; an invisible account is not found.
+// The returned context prefers the user's administrator or operator post, which the audit log then names.
 func (s *Service) authorizeAccount(ctx context.Context, code string, need right) (context.Context, record.ServiceAccount, error) {
 	a, err := s.Store.ServiceAccount(ctx, code)
 	if err != nil {
@@ -177,8 +178,8 @@ func (s *Service) changeAccount(ctx context.Context, in *accountInput[ServiceCha
 	return s.finishAccountChange(ctx, a.Code)
 }
 
-// finishAccountChange returns a saved account. First it has its open tasks rechecked, which may have lost or regained their holder, and
-// reminds its responsible person of what needs attention.
+// finishAccountChange has open tasks rechecked, which may have lost or regained their holder, reminds the account's responsible
+// person of what needs attention, and returns the saved account.
 func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
 	s.Cases.StaffChanged(ctx)
 	a, err := s.Store.ServiceAccount(ctx, code)

@@ -34,7 +34,7 @@ const (
 	endedTokens = 3
 )
 
-// inspect returns the view of an account, without rights, and its concerns. A disabled account has none.
+// inspect returns an account's view, with May unset, and what needs attention (its concerns). A disabled account has no concerns.
 func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (ServiceAccountView, []concern, error) {
 	v := ServiceAccountView{ServiceAccount: a, Tokens: []ServiceTokenView{}, Subscriptions: []SubscriptionView{}, Notes: []string{}}
 	now := s.Clock.Engine()

@@ -72,7 +72,7 @@ type Service struct {
 	Dispatcher *events.Dispatcher
 }
 
-// New returns the service.
+// New returns the service with its webhook dispatcher, and sets the timeouts of the client of d.Hosts to events.Timeout.
 func New(d Deps) *Service {
 	client := d.Hosts.Client()
 	client.Timeout = events.Timeout

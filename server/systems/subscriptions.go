@@ -58,7 +58,7 @@ func checkEventTypes(types []procedure.EventType) error {
 	return nil
 }
 
-// checkReceiver refuses a URL to which nothing could be sent.
+// checkReceiver refuses a webhook URL that is not plain http(s), contains credentials, or whose host is not on the allow-list.
 func (s *Service) checkReceiver(address string) error {
 	u, err := url.Parse(address)
 	switch {
@@ -93,6 +93,7 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 	return rest.Answer(SubscriptionSecret{sub.ID, sub.Secret}), s.Store.CreateSubscription(ctx, sub)
 }
 
+// changeSubscription changes a subscription's URL or event types, or pauses or resumes it. A new URL requires re-authentication.
 func (s *Service) changeSubscription(ctx context.Context, in *partInput[SubscriptionChange]) (*rest.Done, error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {

@@ -76,6 +76,7 @@ type WorkplaceStatus struct {
 	Troubles []string `json:"troubles"`
 }
 
+// getStatus returns the vendor, this month's calls, the quota and the problems of the workplace app; all are empty without an app.
 func (s *Service) getStatus(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceStatus], error) {
 	v := WorkplaceStatus{Troubles: []string{}}
 	if s.Link == nil {

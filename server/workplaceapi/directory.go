@@ -36,8 +36,8 @@ type DirectoryPart struct {
 	Pending []workplace.Department `json:"pending" doc:"departments found in this step"`
 }
 
-// readDirectory returns the members and subdepartments of the pending departments in the app's directory. Without any it returns the
-// top departments and writes an audit entry.
+// readDirectory returns the members and subdepartments of the first departmentsPerStep pending departments in the workplace
+// app's directory. If none is pending, it returns the top departments and writes an audit entry.
 func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep]) (*rest.Reply[DirectoryPart], error) {
 	if s.Link == nil {
 		return nil, errOff

@@ -28,7 +28,7 @@ func (c *Script) Bulk(table, columns string) *Bulk {
 	return &Bulk{script: c, table: table, columns: strings.Fields(columns)}
 }
 
-// Row adds a row: a string for TEXT, a []byte for BYTEA, an int64 for BIGINT, a bool for BOOLEAN.
+// Row buffers a row for Write: string for TEXT, []byte for BYTEA, int64 for BIGINT, bool for BOOLEAN. Any other type panics.
 func (b *Bulk) Row(values ...any) {
 	if b.script.conn == nil {
 		row := make([]any, len(values))
@@ -77,7 +77,7 @@ func cloneValue(value any) any {
 	panic(notBulk)
 }
 
-// Write inserts the rows at once, and keeps the buffer for the next ones.
+// Write inserts the buffered rows immediately, ahead of the script's queued statements, and empties the buffer even if it fails.
 func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
 	tx := b.script.TX

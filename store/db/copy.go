@@ -90,6 +90,7 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 	})
 }
 
+// inTransaction runs do in one transaction on a new connection to the PostgreSQL at url, and closes the connection.
 func inTransaction(ctx context.Context, url string, do func(pgx.Tx) error) error {
 	conn, err := pgx.Connect(ctx, url)
 	if err != nil {
@@ -133,8 +134,7 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 	return sent, nil
 }
 
-// checkColumns refuses a table whose columns differ, or that takes numbers from a sequence. SQLite has no sequences, so counters are
-// rows.
+// checkColumns refuses a table whose PostgreSQL columns differ from SQLite's, or that uses a sequence, which SQLite does not have.
 func checkColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	columns, err := queryStrings(ctx, tx, `SELECT attname::text FROM pg_attribute
 		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoteName(t.name))
@@ -156,7 +156,7 @@ func queryStrings(ctx context.Context, tx pgx.Tx, query string, args ...any) ([]
 	return pgx.CollectRows(rows, pgx.RowTo[string])
 }
 
-// sortByForeignKeys sorts tables so that each follows those that its foreign keys refer to. References within a table are checked when it is complete.
+// sortByForeignKeys returns the tables, each after the others that it refers to. It refuses a cycle and a table that tx lacks.
 func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted []table, _ error) {
 	parents := map[string][]string{}
 	for _, t := range tables {

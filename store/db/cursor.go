@@ -62,7 +62,7 @@ type Order[K Key] struct {
 	desc bool
 }
 
-// Ascending sorts a list by a column that holds moments or numbers, the smallest first. The name of the list marks its cursors.
+// Ascending returns the order by the integer column by and then the column id, smallest first. Its cursors are valid only for list.
 func Ascending(list, by, id string) Order[int64] { return Order[int64]{list: list, by: by, id: id} }
 
 // Descending is like Ascending, with the largest first.
@@ -70,7 +70,7 @@ func Descending(list, by, id string) Order[int64] {
 	return Order[int64]{list: list, by: by, id: id, desc: true}
 }
 
-// Alphabetic sorts a list by a column that holds text.
+// Alphabetic is Ascending for a column that holds text.
 func Alphabetic(list, by, id string) Order[string] { return Order[string]{list: list, by: by, id: id} }
 
 // PageSize validates a requested page size of 1 to 200 rows and returns it. For 0 it returns the default, 50.
@@ -110,7 +110,7 @@ func (o Order[K]) After(q *gorm.DB, after string) (*gorm.DB, error) {
 	return o.Sorted(q.Where("("+o.by+", "+o.id+") "+than+" (?, ?)", c.Key, c.ID)), nil
 }
 
-// Sorted sorts a query.
+// Sorted returns q with the ORDER BY clause of o.
 func (o Order[K]) Sorted(q *gorm.DB) *gorm.DB {
 	if o.desc {
 		return q.Order(o.by + " DESC, " + o.id + " DESC")

@@ -118,8 +118,8 @@ func limitConnections(db *sql.DB, err error, connections int) (*sql.DB, error) {
 	return db, nil
 }
 
-// Open opens a migrated database. It refuses an unmigrated, older or newer schema, and a PostgreSQL whose settings may
-// lose what it confirmed.
+// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, a pooler that breaks prepared
+// statements, and, without o.AllowUnsafe, a PostgreSQL whose settings may lose confirmed commits.
 func Open(ctx context.Context, o Options) (*DB, error) {
 	d, err := parseURL(o.URL)
 	if err != nil {
@@ -222,7 +222,7 @@ func checkDurable(ctx context.Context, db *sql.DB) error {
 // Postgres tells whether the database is PostgreSQL, for the few statements that differ.
 func (r *Reader) Postgres() bool { return r.kind == postgresKind }
 
-// Read begins a query.
+// Read returns a GORM session for queries outside any transaction. On SQLite the session cannot write.
 func (r *Reader) Read(ctx context.Context) *gorm.DB { return r.readers.WithContext(ctx) }
 
 // ReadWithCustomPlan runs read with query plans made for the actual values. After a few runs PostgreSQL would use a generic plan, which

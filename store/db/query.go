@@ -47,7 +47,7 @@ func ScanBody[V any](rows *sql.Rows) (v V, err error) {
 // NewID returns id, or a random one if it is empty.
 func NewID(id string) string { return cmp.Or(id, strings.ToLower(rand.Text())) }
 
-// RequireRow refuses with a code if no row of a table has a value in a column. what names such a row for the user.
+// RequireRow refuses as Invalid, with code, unless a row of table has value in column. what names such a row for the user.
 func RequireRow(tx *gorm.DB, table, column, value, code, what string) error {
 	var n int64
 	if err := tx.Table(table).Where(map[string]any{column: value}).Count(&n).Error; err != nil {
@@ -142,7 +142,7 @@ func Wrap(err error, action string) error {
 	return fmt.Errorf("%s: %w", action, err)
 }
 
-// RequireChange is ErrorOf for a statement that must change a row. It returns unchanged if it has not.
+// RequireChange is ErrorOf for a statement that must change a row. The parameter unchanged is its error if no row changed.
 func RequireChange(result *gorm.DB, action string, unchanged error) error {
 	if result.Error == nil && result.RowsAffected == 0 {
 		return unchanged

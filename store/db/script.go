@@ -24,7 +24,7 @@ type Script struct {
 	queued pgx.Batch
 }
 
-// Script runs f in one transaction. What f adds to the script is written when f runs the script, or before the commit.
+// Script runs f in one transaction. On PostgreSQL the statements that f adds are sent when f calls Run, or else before the commit.
 func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.writers, f)
 }

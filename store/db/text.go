@@ -31,7 +31,7 @@ func (t Tuples) Build(b clause.Builder) {
 // maxTuples is how many rows are written with one statement: both databases bound how many values a statement may have.
 const maxTuples = 64
 
-// Insert writes rows with a statement that has one question mark, behind VALUES.
+// Insert adds the statement text to the script once for each batch of rows. Its only question mark stands for the rows' values.
 func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error {
 	for piece := range Pieces(rows) {
 		list := Tuples(Map(piece, values))
@@ -42,7 +42,7 @@ func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error
 	return nil
 }
 
-// Pieces cuts a list into pieces whose lengths are powers of two. A statement is prepared for each length, so this keeps them few.
+// Pieces splits a list into pieces whose lengths are powers of two up to maxTuples, so that few statements need to be prepared.
 func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	return func(yield func(L) bool) {
 		for len(rows) > 0 {

@@ -24,8 +24,8 @@ type Moment struct {
 	conns     []*pgx.Conn
 }
 
-// Take takes a snapshot of each database in all, in order, while it locks the database at engine, if any. Temporal changes a workflow only
-// under a shared lock on the row of its shard (txExecuteShardLocked), so the snapshots are what a crash in that moment would have left.
+// Take snapshots the databases at the addresses in all, while it locks the shards of Temporal's database at the address engine, if given.
+// Temporal changes a workflow only under a shared lock on its shard (txExecuteShardLocked), so the snapshots equal a crash's state.
 func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 	m.snapshots = map[string]string{}
 	for _, address := range all {
@@ -72,7 +72,7 @@ func (m *Moment) Close() {
 	}
 }
 
-// Write dumps one of the databases, without Temporal's list of servers: a restored copy would join them.
+// Write writes a pg_dump of the snapshot at address to w. It omits Temporal's list of servers, which a restored copy would join.
 func (m *Moment) Write(ctx context.Context, address string, w io.Writer) error {
 	return runTool(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
 }
@@ -91,7 +91,7 @@ func CheckEmpty(ctx context.Context, address string) error {
 	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
 }
 
-// Restore fills a database from a dump, in one transaction. The connecting role owns all objects.
+// Restore loads a dump in one transaction, owned by the connecting role, then files Temporal's schema version under the database's name.
 func Restore(ctx context.Context, address string, r io.Reader) error {
 	if err := runTool(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
 		return err
@@ -107,7 +107,7 @@ func Restore(ctx context.Context, address string, r io.Reader) error {
 	return err
 }
 
-// runTool runs pg_dump or pg_restore on a database. It hides the password from the process list, and drops parameters that only pgx knows.
+// runTool runs pg_dump or pg_restore, without the password in its arguments or pgx's own parameters. It refuses a transaction pooler.
 func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
 	config, err := pgx.ParseConfig(address)
 	u, wrong := url.Parse(address)

@@ -48,9 +48,9 @@ const (
 	answerRetention    = 24 * time.Hour // longer than anybody repeats a request
 )
 
-// ReserveKey reserves the idempotency key of a write that is not a command. fresh is true if the caller must do the work: it is the first, or
-// an earlier reservation is a minute old without an answer. A finished key returns its stored answer. Another digest is refused with
-// CodeIdempotent, an unfinished key with CodeRunning.
+// ReserveKey reserves the idempotency key of a write that is not a command, and deletes day-old keys. digest is the request's hash. fresh
+// means that the caller must do the work: the key is new, or unanswered for a minute. A finished key returns its stored answer.
+// Another digest is refused with CodeIdempotent, and a key whose request is still running with CodeRunning.
 func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answer []byte, fresh bool, err error) {
 	now := s.core.EngineTime()
 	sealed, err := s.core.Vault().Seal(digest, keyOwner(user, key)) // a guess at what was sent could be tested against it

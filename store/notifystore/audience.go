@@ -48,6 +48,7 @@ type deputy struct {
 	kinds []procedure.Kind // the delegated procedures; empty: all
 }
 
+// readAudience loads who may get the messages on a day: the holders, their deputies, and the staff from whom cases are hidden.
 func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience, error) {
 	a := &audience{day: day}
 	var err error
@@ -162,8 +163,8 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
 }
 
-// recipientsOf returns the users to notify of a message, each once: the holders, and then their deputies. It leaves out the recused users
-// and their deputies.
+// recipientsOf returns the users to notify of a message, each once: the holders, then their deputies. It omits recused users, their
+// deputies, and users from whom the case is hidden. A personal message goes only to the user whom it names.
 func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Person {
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
@@ -193,8 +194,8 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 	return list
 }
 
-// holdersOf returns the users to whom a message is addressed. An applicant's successors are not notified of a complaint that the applicant
-// entered, because it is hidden from that unit.
+// holdersOf returns the holders of the addressed post, or the named user. If that user has left, the holders of the post m.FiledAs
+// replace the user, unless the case is hidden from a community.
 func (a *audience) holdersOf(m notify.Message) []notify.Person {
 	if m.To.User == "" {
 		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]

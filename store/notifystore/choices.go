@@ -65,7 +65,7 @@ func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, 
 	return r.decryptChoice(user, choices[user])
 }
 
-// SaveNotifyChoice stores a user's notification preferences.
+// SaveNotifyChoice validates a user's notification preferences together with the account's addresses, and stores them.
 func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error {
 	contacts, err := s.people.Contacts(ctx, user)
 	if err != nil {
@@ -104,8 +104,7 @@ func readEditedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 	return list, nil
 }
 
-// SaveNotifyTemplate changes the text of future messages of a kind. Saving the default text removes the override, so later releases can update
-// it.
+// SaveNotifyTemplate validates, stores and audits a template. The default text is stored as empty, so later releases can update it.
 func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error {
 	if _, err := t.Parse(); err != nil {
 		return err

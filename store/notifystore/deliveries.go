@@ -59,6 +59,7 @@ type deliveryDoc struct {
 	Message notify.Message `json:"message"`
 }
 
+// newDeliveryRow returns the row of a delivery with the sequence number n, whose first attempt is due at the engine time engine.
 func newDeliveryRow(d notify.Delivery, n int64, engine time.Time) (deliveryRow, error) {
 	body, err := db.Encode(deliveryDoc{Letter: d.Letter, Person: d.Person, Message: d.Message})
 	return deliveryRow{
@@ -119,8 +120,8 @@ const deleteStandby = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND rea
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
-// ClaimDeliveries leases up to limit due deliveries to one sender, until a moment of engine time, and returns them with their
-// recipients' addresses. It drops outdated ones, and deletes fallback SMS whose message has arrived another way.
+// ClaimDeliveries leases up to limit due deliveries until an engine time, counts an attempt for each, and returns them with their
+// recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has arrived another way.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
@@ -179,7 +180,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	return list, s.fillResidentMobiles(ctx, list)
 }
 
-// SettleDeliveries stores the outcomes of attempts. Deliveries whose lease was lost are unchanged.
+// SettleDeliveries stores the results of send attempts and ends their lease. It skips deliveries no longer leased under the token claim.
 func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		for part := range slices.Chunk(results, 100) {

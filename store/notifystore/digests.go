@@ -19,8 +19,8 @@ import (
 // RecusalReader returns, by task id, the users who must stay out of the open tasks of some cases.
 type RecusalReader func(ctx context.Context, numbers []string) (map[string][]string, error)
 
-// QueueDigests puts the digests of a working day into the outbox, from 08:30 in case time. Any process may repeat it: nobody gets two
-// for one day or week.
+// QueueDigests puts today's daily and weekly summary messages into the outbox. It does nothing before 08:30 case time, on a day off,
+// or if today's are queued already, so any process may repeat it.
 func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader) error {
 	today := calendar.DateOf(now)
 	cal, err := s.core.Calendar(ctx, "")
@@ -60,9 +60,9 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	return s.core.QueueMessages(ctx, m.Messages())
 }
 
-// readItems fills in m.Items, what is due or late today, and m.Cases. It leaves out an overdue task that ends by silence: after a
-// stop or a jump of the clock, its workflow is about to close it. Such a task is listed if it is still open after its red card,
-// because a workflow may open a stage on other terms than it declares.
+// fillDigestItems sets m.Items to what is due or late today, and m.Cases to their cases. It omits an overdue task that ends by silence,
+// which its workflow is about to close after a stop or a jump of the clock. Such a task is listed if it is still open after its
+// red card, because a workflow may open a stage on other terms than it declares.
 func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err error) {
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
@@ -76,7 +76,7 @@ func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err erro
 	return nil
 }
 
-// readReminders returns the in-app deliveries about open tasks that are early reminders kept for a digest, or escalations since a time.
+// readReminders returns the in-app deliveries about open tasks that are flagged for a digest, or are escalations from since onwards.
 func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	err := tx.Raw(`SELECT * FROM deliveries WHERE task IN (SELECT id FROM tasks WHERE open = TRUE)

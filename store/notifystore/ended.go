@@ -43,8 +43,8 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 	return ended, read("SELECT id FROM incidents WHERE id IN ? AND NOT live", incidents)
 }
 
-// refreshLines renders the claimed deliveries that list tasks or incidents again, without those that have ended while they waited. It
-// drops a delivery with nothing left, and a digest whose day or week is over, and returns the others.
+// removeEndedLines renders claimed deliveries again without the listed tasks and incidents that have ended, and returns those to send.
+// It stores as dropped each delivery with no line left, and each digest whose day or week is over.
 func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
 	var listing []notify.Message
 	for _, d := range claimed {

@@ -16,8 +16,8 @@ import (
 // fanBatch is how many messages one transaction fans out.
 const fanBatch = 500
 
-// FanOut turns messages of the outbox into deliveries to today's holders of the post and their deputies, at most 500 messages in one
-// transaction. Only one process runs it at a time.
+// FanOut turns up to fanBatch messages of the outbox into deliveries to today's holders, their deputies, residents and external
+// recipients, and marks older digests obsolete. Only one process runs it at a time.
 func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
 	var out notify.Fanned
 	mobiles, err := s.pendingMobiles(ctx, t)
@@ -108,11 +108,11 @@ type fanOut struct {
 	ended     map[string]bool // tasks and incidents, by id
 	salts     deliverySalts
 
-	last    int64
-	made    map[string]bool
+	last    int64           // the newest delivery number
+	made    map[string]bool // the ids of the deliveries in rows
 	rows    []deliveryRow
-	settled db.Tuples
-	nobody  int
+	settled db.Tuples // the outbox keys of the handled messages, each with its number of recipients
+	nobody  int       // how many messages had no recipient
 }
 
 // prepare loads into f the recipients, preferences, routes, ended tasks, salts and templates that the messages need, in a few
@@ -144,7 +144,7 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	return err
 }
 
-// addForUsers adds the deliveries of a message to its holders and their deputies, unless the message is obsolete.
+// addForUsers marks m as fanned out and, unless m is obsolete, adds its deliveries to all holders and deputies not in m.Except.
 func (f *fanOut) addForUsers(m notify.Message) error {
 	people := f.people.recipientsOf(m, nil)
 	if len(people) == 0 {
@@ -172,7 +172,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 	return nil
 }
 
-// addForExternal adds the delivery of a message to a recipient without an account, if a channel reaches that recipient.
+// addForExternal marks m as fanned out, and adds its delivery to a recipient without an account if m names a channel.
 func (f *fanOut) addForExternal(m notify.Message) error {
 	f.markFannedOut(m, 1) // no post is vacant
 	if m.External.Channel == "" {

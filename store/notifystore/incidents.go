@@ -41,7 +41,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	return s.core.QueueMessages(ctx, list)
 }
 
-// liveIncidents is a query for the unresolved incidents that cause notifications. Late holders are reminded in other ways.
+// liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that cause notifications.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	var kinds []string
 	for _, k := range ops.Kinds() {
@@ -86,7 +86,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 	return list, nil
 }
 
-// readIncidentCases returns the first of an incident's cases, and the units that filed them. A failure of the whole platform has none.
+// readIncidentCases returns the lowest number among an incident's cases, or "" without cases, and the units that filed the cases.
 func readIncidentCases(tx *gorm.DB, id string) (first string, units []string, err error) {
 	var rows []struct{ Unit, Number string }
 	err = tx.Raw(`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number

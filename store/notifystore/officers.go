@@ -21,6 +21,7 @@ type officers struct {
 
 type officerPost struct{ Role, Unit, UserID, Name, Path, District string }
 
+// readOfficers returns the enabled operators and administrators who hold their post on a day, with the paths of all units.
 func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	o := officers{paths: map[string]string{}}
 	err := db.Fresh(tx).Table("posts").Select("posts.role, posts.unit, posts.user_id, users.name, units.path, units.district").

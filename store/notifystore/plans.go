@@ -94,7 +94,7 @@ func describeRoute(r notify.Route) string {
 	return strings.Join(words, "、")
 }
 
-// Recipients returns the preferences of some users, with the addresses of their accounts filled in.
+// Recipients returns, by login, the notification preferences of some users, with the addresses of their accounts filled in.
 func (r *Reader) Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error) {
 	return r.readRecipients(r.db.Read(ctx), users)
 }
@@ -122,7 +122,7 @@ func (r *Reader) readRecipients(tx *gorm.DB, users []string) (map[string]notify.
 	return all, nil
 }
 
-// readRoutes returns the plan in force in each unit that some messages go to.
+// readPlansByUnit returns, by unit code, the channel plan of each unit that the messages address, or nil if no area has a plan.
 func readRoutes(tx *gorm.DB, messages []notify.Message) (map[string]notify.Plan, error) {
 	plans, err := readPlans(tx)
 	if err != nil || len(plans) == 0 {

@@ -33,8 +33,8 @@ const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
 		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
 
-// Messages lists a user's in-app messages, newest first; with only set, just the unread ones. A message that no longer asks for
-// anything counts as read.
+// Messages returns a page of a user's in-app messages, newest first; the flag only limits it to unread ones. A message counts as
+// read once it is obsolete, its task is closed, or a newer message about the task has arrived.
 func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
 	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
 	if only {
@@ -102,7 +102,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 	return nil
 }
 
-// MarkMessagesRead marks a user's messages as read, up to the newest that the user has seen.
+// MarkMessagesRead marks a user's messages as read, up to and including the one with the id through; CodeMessage if that is unknown.
 func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error {
 	tx := s.db.Write(ctx)
 	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user), "the message", db.NotFound(CodeMessage, "没有这条消息"))
@@ -114,7 +114,7 @@ func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at t
 	return db.ErrorOf(result, "read the messages")
 }
 
-// MessagesAfter returns the users who got in-app messages after a delivery number, and the last number read, for the live view.
+// MessagesAfter scans up to 1000 deliveries numbered above after, and returns who got in-app ones and the last number scanned.
 func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error) {
 	users, last = map[string]bool{}, after
 	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
@@ -167,9 +167,9 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 	return b, nil
 }
 
-// Undelivered lists deliveries that were given up and still matter: the case and the task are open, and the person has neither
-// read the same message in the platform nor got it over another channel. The result for a resident matters until the newest
-// delivery is a week later. In order, at most limit.
+// Undelivered lists up to limit failed deliveries, oldest first, whose case and task are open and whose message the person has neither
+// read in the platform nor got on another channel. A result for a resident is listed even after its case has closed, until the
+// newest delivery is a week younger than it.
 func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery, error) {
 	q := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
 		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+

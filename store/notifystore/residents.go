@@ -75,7 +75,8 @@ func (s *Store) pendingMobiles(ctx context.Context, t notify.Tick) (map[string]s
 	return s.residentMobiles(ctx, messages)
 }
 
-// countResidentText counts a message to a number, and returns how many of its kind went there earlier that day. The outbox must be locked.
+// countResidentText increments the day's count of SMS of kind k to a mobile number, returns the previous count, and deletes the
+// counts of earlier days. The outbox must be locked.
 func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind) (earlier int, err error) {
 	if err := tx.Exec("DELETE FROM resident_texts WHERE day < ?", day).Error; err != nil {
 		return 0, fmt.Errorf("delete the counts of earlier days: %w", err)
@@ -86,7 +87,7 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 	return earlier, db.Wrap(err, "count the text message")
 }
 
-// addForResident adds the delivery of a resident's message, if the resident has left a mobile number.
+// addForResident marks m as fanned out and, unless mobile is empty, counts and adds its SMS delivery to the resident.
 func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
 	f.markFannedOut(m, 1) // no post is vacant
 	if mobile == "" {
@@ -99,6 +100,7 @@ func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile 
 	return f.add(notify.ResidentDelivery(m, earlier, f.tick))
 }
 
+// fillResidentMobiles sets the Choice of each delivery to a resident: the mobile number from the form, and default quiet hours.
 func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery) error {
 	messages := db.Map(list, func(d notify.Delivery) notify.Message { return d.Message })
 	mobiles, err := s.residentMobiles(ctx, messages)

@@ -44,7 +44,7 @@ func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMin
 	return granted, free, err
 }
 
-// NoteRobot stores why a robot refused the last message; empty means that it accepted it.
+// NoteRobot stores why the chat robot at address refused the last message. An empty refusal means that the robot accepted it.
 func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time.Time) error {
 	result := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
 		ON CONFLICT (id) DO UPDATE SET refusal = excluded.refusal, refused = excluded.refused WHERE robots.refusal <> excluded.refusal`,
@@ -60,7 +60,7 @@ func (r *Reader) RobotRefusal(ctx context.Context, address string) (string, erro
 	return refusal, db.Wrap(err, "read what a robot said")
 }
 
-// robotID identifies a robot without revealing its address.
+// robotID returns a keyed digest of a chat robot's address, under which its row is stored, or "" if the store has no key.
 func (r *Reader) robotID(address string) string {
 	if r.core.Vault() == nil {
 		return ""

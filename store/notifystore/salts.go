@@ -24,6 +24,7 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 	return salts, err
 }
 
+// deriveID computes a delivery's id from the salts, its message's source, its recipient and its channel.
 func (s deliverySalts) deriveID(d notify.Delivery) string {
 	return notify.DeliveryID(s.restore+s.cases[d.Case]+d.Message.Source, d.Person.User, d.Channel)
 }

@@ -58,7 +58,7 @@ func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error
 	return c, err
 }
 
-// reencryptChoice returns a user's stored preferences with their secrets under the current key, and which key they were under.
+// reencryptChoice re-encrypts the stored preferences of the user key[0] with the current key, and says which key they were under.
 func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	doc, err := db.Decode[choiceDoc](body)
 	if err != nil {

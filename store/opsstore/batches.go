@@ -165,7 +165,7 @@ func countItems(tx *gorm.DB, list []ops.Batch) error {
 	return nil
 }
 
-// BatchItems lists the cases of a batch in their order, a page at a time; those of one state, unless it is empty.
+// BatchItems returns a page of a batch's cases in their order. A non-empty state limits it to the items in that state.
 func (r *Reader) BatchItems(
 	ctx context.Context, id string, state ops.ItemState, after string, limit int,
 ) (record.Page[ops.BatchItem], error) {
@@ -235,7 +235,7 @@ func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, f
 	return item, false, nil
 }
 
-// SettleItem stores the state and result of a case of a batch, unless it has a final result already.
+// SettleItem stores the state and result text of item n of the batch id, unless the item has a final result already.
 func (s *Store) SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error {
 	result := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
 		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)})

@@ -47,14 +47,14 @@ func (s *Store) ClearFault(ctx context.Context, number, run, activity string) er
 	return db.ErrorOf(result, "clear the fault of "+number)
 }
 
-// MarkFaultsStale marks the faults of a case as stale before a manual retry: counting starts again, and an activity that succeeds at its first
-// attempt clears no fault.
+// MarkFaultsStale zeroes the time of the last failure in a case's faults. A manual retry needs it: attempts count from 1 again,
+// and an activity that succeeds at its first attempt does not clear its fault.
 func (s *Store) MarkFaultsStale(ctx context.Context, number string) error {
 	result := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0)
 	return db.ErrorOf(result, "doubt the faults of "+number)
 }
 
-// Faults lists the activities that have failed at least so many times in a row and have not come to an end, the oldest first.
+// Faults lists the uncleared faults, stale ones too, of activities that have failed attempts times or more, oldest first.
 func (r *Reader) Faults(ctx context.Context, attempts int32) ([]record.Fault, error) {
 	q := r.db.Read(ctx).Where("attempt >= ?", attempts).Order("first, case_number, run, activity")
 	return db.List(q, "the faults", faultRow.fault)

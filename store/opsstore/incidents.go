@@ -27,16 +27,16 @@ type incidentRow struct {
 	Cause    string
 	State    string
 	Live     bool
-	Quiet    bool
+	Quiet    bool // the incident was closed while its cause persists
 	Version  int64
-	Place    int64
+	Place    int64 // the result of sortKey
 	Unit     string
 	Assignee string
 	Opened   int64
 	Seen     int64
 	Ended    int64
-	Entries  int64
-	Affected string
+	Entries  int64  // the length of the history
+	Affected string // the result of digestCases
 	Search   string
 	Body     string
 }
@@ -101,6 +101,7 @@ func sortKey(i ops.Incident) int64 {
 	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
 }
 
+// newIncidentRow returns an incident's row. entries is the length of its history, and affected is the digestCases of its cases.
 func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow, error) {
 	row := incidentRow{
 		ID: i.ID, Kind: string(i.Kind), Cause: i.Cause, State: string(i.State), Live: i.State != ops.Resolved, Quiet: i.Quiet,
@@ -119,8 +120,8 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 	return row, err
 }
 
-// incident decodes the row. seen has the last successful run of each detector, which has seen every live incident that is not missing:
-// unchanged rows are not rewritten each minute.
+// incident decodes the row. seen has each detector's last successful run, by kind; that time becomes Seen of a live incident whose
+// cause is not missing, because unchanged rows are not rewritten at each run.
 func (r incidentRow) incident(seen map[string]int64) (ops.Incident, error) {
 	i, err := db.Decode[ops.Incident](r.Body)
 	at := r.Seen
@@ -158,9 +159,9 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	return db.One[runRow](db.ForUpdate(tx).Where("kind = ?", string(kind)), "the detector's run", gorm.ErrRecordNotFound)
 }
 
-// Fold stores one run of a detector. Under the kind's lock it calls f with the incidents that are live, quiet or ended after
-// endedAfter, and saves the changes that f returns. A run that began before the last stored one is stale, and dropped. It
-// implements ops.IncidentStore.
+// Fold stores one run of a detector, for ops.IncidentStore. Under the kind's lock it calls f with the incidents that are live, ended
+// after endedAfter, or were closed while their cause persists (quiet), and saves the changes that f returns. It ignores a run
+// that began before the last stored one.
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {
@@ -193,7 +194,7 @@ func (s *Store) Fold(
 	})
 }
 
-// saveChanges writes the incidents that differ from what is stored, their cases and their history.
+// saveChanges writes the incidents that differ from their rows in known, with cases and history, and reports new history in the feed.
 func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Change) error {
 	var rows []incidentRow
 	var cases []affectedRow

@@ -29,8 +29,8 @@ var (
 	endedOrder    = db.Descending("incidents.ended", "ended", "id")
 )
 
-// Incidents lists incidents, a page at a time: the most harmful kind first, then the oldest; those that are over by their end, the
-// last first. Their cases are not with them, see IncidentCases.
+// Incidents returns a page of an area's incidents that match f, without their cases: the most harmful kind first, then the oldest.
+// An empty f.State selects the live ones; ops.Resolved lists the resolved ones, the most recently ended first.
 func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error) {
 	var page record.Page[ops.Incident]
 	q := incidentsInArea(r.db.Read(ctx), area)
@@ -112,8 +112,8 @@ func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
 	return runs, err
 }
 
-// IncidentCases lists the cases of an incident that the scope sees, by their numbers. A case without its row, which is an incident
-// of its own, has no title: it is left out.
+// IncidentCases returns a page of an incident's cases that the scope sees, in the order of their numbers. It omits a case that has
+// no row in the table cases.
 func (r *Reader) IncidentCases(
 	ctx context.Context, s record.Scope, id, after string, limit int,
 ) (record.Page[ops.Affected], error) {
@@ -185,7 +185,7 @@ func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, e
 	return db.List(r.db.Read(ctx).Where("incident = ?", id).Order("n"), "the history of the incident", entryRow.entry)
 }
 
-// IncidentCounts returns the numbers of live incidents, and of those opened and ended on each of the last days.
+// IncidentCounts counts an area's live incidents by kind, state and unit, and those opened and ended on each of the last ops.TrendDays days.
 func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error) {
 	var c ops.Counts
 	var rows []struct {

@@ -52,8 +52,8 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores and audits a repair or change that needs a second person's approval. Unless it is about an incident, it notifies
-// the officers who can approve it. It is idempotent by id, and locks the claims of the context.
+// Propose stores and audits a remedy or change that needs a second person's approval, once for each id, and calls store.LockClaims for
+// the claims in ctx. Unless the proposal is about an incident, it notifies the officers who can approve it.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(storedProposal{p, p.Post})
@@ -122,8 +122,8 @@ func readProposalRow(q *gorm.DB, area, id string) (proposalRow, error) {
 	return db.One[proposalRow](proposalsInArea(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
 }
 
-// DecideProposal confirms or declines a proposal of an area, once, and returns it. It refuses the proposer. A confirmed change to
-// officers or rules is applied in the same transaction.
+// DecideProposal records that the user by, called name, confirms or declines a proposal, and applies a confirmed change to officers
+// or rules. It refuses the proposer, and a decided proposal unless the same user repeats the same decision.
 func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -193,8 +193,8 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 	return nil
 }
 
-// RuleProposal returns the proposal for a version of a district's rules, with that version: the pending one, or else the last one that was
-// decided. It is nil if there is none.
+// RuleProposal returns the pending proposal for a version of a district's rules, or else a decided one, with the proposed rules.
+// The proposal is nil if there is none.
 func (r *Reader) RuleProposal(ctx context.Context, district string, version int) (*ops.Proposal, rules.District, error) {
 	var rows []proposalRow
 	// "pending" is the last state in the alphabet.

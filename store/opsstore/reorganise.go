@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// MovePending updates the paths under which the proposals and batches of moved units are stored.
+// MoveProposalsAndBatches updates the area paths of all proposals and batches of the moved units, pending or not.
 func MovePending(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		for _, table := range []string{"proposals", "batches"} {

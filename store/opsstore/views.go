@@ -30,7 +30,7 @@ func (r viewRow) view() (ops.View, error) {
 // maxViews is how many views one person may keep.
 const maxViews = 100
 
-// SaveView creates or updates a saved view; CodeView if the id is another user's.
+// SaveView creates or updates a saved view. It refuses another user's id (CodeView), and more than maxViews views (CodeViews).
 func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 	if err := db.CheckText(v.ID, v.Page, v.Name, v.Query); err != nil {
 		return v, err
@@ -62,7 +62,7 @@ func (s *Store) DeleteView(ctx context.Context, user, id string) error {
 	return db.RequireChange(result, "delete the view", db.NotFound(store.CodeView, "没有这个视图，或它属于别人"))
 }
 
-// Views lists the views of a user, by name; of one page, unless it is empty.
+// Views lists a user's saved views of one console page, or of all if page is empty, sorted by page and name.
 func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, error) {
 	q := r.db.Read(ctx).Where("user_id = ?", user).Order("page, name, id")
 	if page != "" {

@@ -20,8 +20,8 @@ type contactRow struct {
 	UserID    string `gorm:"primaryKey"`
 	Addresses string
 	Workplace string
-	Used      bool
-	Refused   bool
+	Used      bool // the workplace account has signed in
+	Refused   bool // the workplace app does not know the account
 }
 
 func (contactRow) TableName() string { return "contacts" }
@@ -36,7 +36,7 @@ func (r *Reader) decryptContact(row contactRow) record.Contact {
 	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace, Unknown: row.Refused}
 }
 
-// Contacts returns the contacts of some accounts by login; without a login, of all.
+// Contacts returns, by login, the phone, mail and workplace account of the given users, or of all users if none is given.
 func (r *Reader) Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error) {
 	return r.ContactsIn(r.db.Read(ctx), users)
 }
@@ -53,7 +53,7 @@ func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Cont
 	return db.Index(rows, func(row contactRow) (string, record.Contact) { return row.UserID, r.decryptContact(row) }), nil
 }
 
-// WorkplaceUser returns the login of the account that has a workplace account, in any letter case, or "". The account may be disabled.
+// WorkplaceUser returns the login of the user, even a disabled one, whose WeCom or DingTalk id is account in any letter case, or "".
 func (r *Reader) WorkplaceUser(ctx context.Context, account string) (string, error) {
 	return workplaceUser(r.db.Read(ctx), account)
 }
@@ -66,12 +66,12 @@ func workplaceUser(tx *gorm.DB, account string) (string, error) {
 	return row.UserID, err
 }
 
-// ChangeContact updates the contact of an account. A new workplace account counts as a reset by one person.
+// ChangeContact updates a user's contact. If the caller binds another user's workplace account, recordUnapprovedReset applies.
 func (s *Store) ChangeContact(ctx context.Context, user string, c record.ContactChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactWithControl(tx, user, c, recordUnapprovedReset) })
 }
 
-// changeContactWithControl changes a contact without a second person, and calls control if another workplace account can then sign in.
+// changeContactWithControl changes a contact. For a new workplace account it calls control and restarts the control period.
 func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
 	bound, err := s.changeContact(tx, user, c)
 	if err != nil || !bound {
@@ -83,7 +83,7 @@ func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.Cont
 	return restartControlPeriod(tx, user, record.ControlWorkplace)
 }
 
-// changeContact writes and audits a change, and reports whether another workplace account can sign in now.
+// changeContact stores and audits a contact change, and reports whether it bound a new workplace account. It refuses a taken one.
 func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) (bound bool, err error) {
 	holder, err := lockUser(tx, user)
 	if err != nil {
@@ -139,7 +139,7 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) error {
 	return store.AuditInUnit(tx, holder.Home, e)
 }
 
-// NoteWorkplaceMember stores whether the app knows the workplace account of a user.
+// NoteWorkplaceMember stores whether the workplace app (WeCom or DingTalk) recognises the workplace account of a user.
 func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool) error {
 	result := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known)
 	return db.ErrorOf(result, "note whether a workplace account is known")

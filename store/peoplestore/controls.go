@@ -25,10 +25,10 @@ type controlRow struct {
 	ByUser   string
 	Kind     string
 	At       int64
-	Claimed  int64
-	Cleared  int64
+	Claimed  int64 // the start of the control period; 0 until the holder replaces the given password
+	Cleared  int64 // the time as of which a verification ended the control, or 0
 	Verifier string
-	Anchor   string
+	Anchor   string // the path of the area in which the user is trusted as a first officer
 
 	Name         string `gorm:"->"` // joined when read
 	ByName       string `gorm:"->"`
@@ -56,8 +56,8 @@ type controlMarkRow struct {
 
 func (controlMarkRow) TableName() string { return "control_marks" }
 
-// recordControl records that the caller alone has created or reset another person's account. The command line and the program have no
-// account, and control nothing.
+// recordControl records that the caller alone has created or reset user's account, and so could sign in as user. It does nothing if
+// the caller is that user or has no account, like the command line.
 func recordControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
@@ -80,7 +80,7 @@ func claimAccount(tx *gorm.DB, user string) (bool, error) {
 	return result.RowsAffected > 0, db.ErrorOf(result, "record that the holder has the account")
 }
 
-// notifyOfReset notifies the holder of an account that another user has reset it.
+// notifyOfReset queues a message to user that the person named from has reset the account; kind says which credential.
 func notifyOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string, at time.Time) error {
 	holder, err := lockUser(tx, user)
 	if err != nil || holder.ID == "" {
@@ -139,13 +139,13 @@ func readControls(tx *gorm.DB, where string, args ...any) (controls []record.Con
 	return controls, db.Wrap(err, "read who controls accounts")
 }
 
-// Controls returns all controls that some accounts have ever been under, and those of the accounts that controlled them, oldest first.
+// Controls returns all past and present controls (see controlRow) over some accounts and, recursively, their controllers, oldest first.
 func (r *Reader) Controls(ctx context.Context, users ...string) ([]record.Control, error) {
 	return readControls(r.db.Read(ctx), `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
 		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`, db.Padded(users))
 }
 
-// OpenControls returns the controls of all enabled accounts that hold at a moment, oldest first.
+// OpenControls returns the controls over enabled accounts that are neither verified nor expired at a moment, oldest first.
 func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Control, error) {
 	return readControls(r.db.Read(ctx), "NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
 		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
@@ -222,7 +222,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	return marks, err
 }
 
-// AskToVerify notifies officers, once for each source, that a step waits until they have verified the accounts of some people.
+// AskToVerify tells officers that a step waits until they verify the accounts of the people in names. source is the deduplication key.
 func (s *Store) AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		for _, p := range officers {

@@ -124,8 +124,8 @@ func (s *Store) ChangeCustomPost(ctx context.Context, c record.CustomPost, today
 	})
 }
 
-// DeleteCustomPost removes a custom post and ends all appointments to it. It refuses while a holder has open tasks in it, or
-// a case may still look for it.
+// DeleteCustomPost removes a custom post and ends its appointments as of yesterday. It refuses while a holder has open tasks in it,
+// or a definition in force or a running case uses it.
 func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil {

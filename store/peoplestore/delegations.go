@@ -35,7 +35,7 @@ func (r delegationRow) delegation() (record.Delegation, error) {
 	}, err
 }
 
-// SaveDelegation adds a delegation (委托授权), under a new id unless it has one, or changes the one of the same id.
+// SaveDelegation adds or replaces a delegation (委托授权), and audits it. It refuses one without a last day, or to the delegator.
 func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 	if d.End == "" {
 		return db.Invalid(store.CodeTerm, "委托须有终止日期")
@@ -103,7 +103,7 @@ func (r *Reader) DelegationsTo(ctx context.Context, user, day string) ([]record.
 	return r.readDelegations(ctx, q)
 }
 
-// DelegationsOf returns all delegations a user ever received, newest first: also one that is still to begin.
+// DelegationsOf returns all delegations that a user has received, including future and revoked ones, newest first.
 func (r *Reader) DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error) {
 	return r.readDelegations(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))
 }

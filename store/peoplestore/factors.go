@@ -29,7 +29,7 @@ type recoveryRow struct {
 
 func (recoveryRow) TableName() string { return "factor_recoveries" }
 
-// factorOwner binds an encrypted TOTP secret to its user, so that it cannot be decrypted in another row or column.
+// factorOwner returns the associated data that ties an encrypted TOTP secret to its user.
 func factorOwner(user string) string { return "factor " + user }
 
 // Factor returns a user's second factor, or the zero value.
@@ -64,8 +64,8 @@ func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
 	return db.ErrorOf(result, "prepare the second factor")
 }
 
-// StartFactor activates the pending secret, with the time step of its first code and new recovery codes. It returns false if another secret
-// was prepared since.
+// StartFactor activates the pending TOTP secret, marks the time step of its first code as used, and replaces the recovery codes.
+// It returns false and changes nothing if secret is not the pending one.
 func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var row factorRow
@@ -113,17 +113,18 @@ func (s *Store) setRecoveryCodes(tx *gorm.DB, user string, recoveries []string) 
 	return db.ErrorOf(tx.Create(&rows), "keep the recovery codes")
 }
 
+// recoveryDigests returns the digest of a user's recovery code under each key, the current key first.
 func (s *Store) recoveryDigests(user, code string) []string {
 	return db.Map(s.core.Vault().Digests("recovery "+user+" "+code), hex.EncodeToString)
 }
 
-// UseTOTPStep accepts a TOTP time step unless it or a later one was used before.
+// UseTOTPStep marks a user's TOTP time step as used. It returns false if that step or a later one was used before.
 func (s *Store) UseTOTPStep(ctx context.Context, user string, step int64) (bool, error) {
 	result := s.db.Write(ctx).Model(&factorRow{}).Where("user_id = ? AND step < ?", user, step).Update("step", step)
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the code")
 }
 
-// UseRecoveryCode consumes a recovery code.
+// UseRecoveryCode deletes one of a user's recovery codes, and reports whether the user had that code.
 func (s *Store) UseRecoveryCode(ctx context.Context, user, code string) (bool, error) {
 	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the recovery code")

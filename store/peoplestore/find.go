@@ -16,7 +16,7 @@ import (
 // peopleSearchText is the SQL for the text in which people are searched: unit, post, name and login.
 const peopleSearchText = "lower(units.name || ' ' || posts.role_name || ' ' || users.name || ' ' || users.id)"
 
-// joinHeldPosts starts a query of posts, past ones too, joined with their units and users.
+// joinHeldPosts starts a query of posts, past ones too, with their units and users. It omits vacant posts and merged units.
 func joinHeldPosts(q *gorm.DB) *gorm.DB {
 	return q.Table("posts").Joins("JOIN units ON units.code = posts.unit AND units.merged_into = ''").Joins("JOIN users ON users.id = posts.user_id")
 }

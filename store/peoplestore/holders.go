@@ -109,7 +109,7 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]stor
 	return rows, db.ErrorOf(result, "read streets")
 }
 
-// unitsWithPost finds the units of a case's district that have a post. With Seat.EveryUnit it also finds the other units of that level.
+// unitsWithPost returns the district's enabled units that have ever had the seat's role; with Seat.EveryUnit, all of its level too.
 func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	district, err := r.core.Unit(ctx, q.District)
 	if err == nil && district.Joined {
@@ -140,9 +140,9 @@ func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bo
 	return len(people) > 0, err
 }
 
-// narrowForJoinedStreets narrows the units with a post where a street has joined the district. The street's earlier cases stay within the
-// street. A district's duty that the street held serves these cases while somebody holds it, and the district's cases only if no
-// other unit has it.
+// narrowForJoinedStreets filters rows, the units with a seat's role, where formerly standalone streets have joined the district. A case
+// filed before its street joined keeps that street's units. A district role counts in a joined street only while somebody holds
+// it; the case's own street is preferred, then the district's units, then the other joined streets.
 func (r *Reader) narrowForJoinedStreets(ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow) ([]store.UnitRow, error) {
 	var joined []store.UnitRow
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {

@@ -25,8 +25,8 @@ func (r *Reader) UsersOfIdentity(ctx context.Context, issuer, subject string) (u
 	return users, db.ErrorOf(result, "read the identities")
 }
 
-// BindIdentity binds an account to a subject until the account is disabled. With isNew it creates the account, without a password. It
-// removes a password that another user had set, because the holder will not replace it.
+// BindIdentity binds an account to an identity provider's subject, and refuses a conflicting binding. With isNew it first creates the
+// account, without a password. It removes a password that another user had set, because the holder will not replace it.
 func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if isNew {

@@ -20,7 +20,7 @@ const inheritedInUse = `(NOT ` + inheritedPost + ` OR units.level = 'street' OR 
 // inheritedPost selects the inherited posts by the prefix of their ids.
 const inheritedPost = "posts.id LIKE 'inherited-%'"
 
-// inheritPosts gives each unit that was merged into successor a copy of the successor's posts, in place of its earlier copies.
+// inheritPosts replaces the copies of successor's posts in each unit merged into it. It copies no administrator, operator or auditor.
 func inheritPosts(tx *gorm.DB, successor string) error {
 	var merged []string
 	if err := db.Fresh(tx).Model(&store.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error; err != nil || len(merged) == 0 {

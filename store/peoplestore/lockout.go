@@ -22,9 +22,9 @@ func (attemptRow) TableName() string { return "login_attempts" }
 // attemptRetention is longer than any lockout.
 const attemptRetention = 24 * time.Hour
 
-// CountLoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
-// its position in the current series, whose attempts are at most within apart; 0 means that the limit is reached, and last is then the time of
-// the last counted attempt.
+// CountLoginAttempt atomically counts a sign-in attempt under key before the password is checked, so concurrent guesses cannot pass
+// limit. n is the new count, which restarts after a pause of the duration within. At the limit nothing is counted and n is 0.
+// last is the time of the last counted attempt.
 func (s *Store) CountLoginAttempt(
 	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
 ) (n int, last time.Time, err error) {
@@ -52,7 +52,7 @@ func (s *Store) CountLoginAttempt(
 	return n, last, err
 }
 
-// DropLoginAttempt uncounts an attempt whose password was never checked.
+// DropLoginAttempt subtracts one from the count under key, for an attempt whose password was never checked.
 func (s *Store) DropLoginAttempt(ctx context.Context, key string) error {
 	result := s.db.Write(ctx).Model(&attemptRow{}).Where("name = ? AND n > 0", key).Update("n", gorm.Expr("n - 1"))
 	return db.ErrorOf(result, "take the attempt back")

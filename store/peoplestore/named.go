@@ -30,8 +30,8 @@ func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]store.Unit
 	return units, nil
 }
 
-// expandToPeople replaces posts by the people in them, where a seat asks for one person or for everyone. Nobody is returned twice. If the one
-// person has left, the post stays.
+// expandToPeople replaces posts by their incumbents, each once, if the seat asks for everyone or for one named user. It returns the
+// posts unchanged for other seats, and if the named user holds none of them.
 func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts []procedure.Holder) ([]procedure.Holder, error) {
 	if !q.Seat.Everyone && q.Seat.User == "" {
 		return posts, nil
@@ -54,7 +54,7 @@ func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts
 	return people, nil
 }
 
-// customPostTitle returns today's title of the custom post that has a role in a unit.
+// customPostTitle returns the title of the custom post with a role that the unit or one above it owns, or else the role's title.
 func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
 	q := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id")
 	titles, err := db.Column[string](q, "title", "the title of the post")

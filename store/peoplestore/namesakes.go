@@ -9,7 +9,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// setQualifier sets what distinguishes a user from namesakes in the district: the unit; if they share it, the only post; or else the login.
+// setQualifier sets u.Qualifier, which tells u from namesakes in the district: the name of u's home unit or, if a namesake shares
+// that unit (u.SharesUnit), the result of distinctPost or else the login.
 func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
 	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home

@@ -89,8 +89,8 @@ func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
 		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 
-// SettleProposedChange applies a proposal's change to an officer or to the rules, if it is confirmed. It returns the request for storing,
-// without the password's hash.
+// SettleProposedChange applies request, the JSON of a proposed change to an officer or the rules, if p is confirmed. In either case
+// it returns request without the password's hash, for storing.
 func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {

@@ -128,6 +128,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	return auditPost(tx, old, now)
 }
 
+// postQuery starts a sorted query of posts with their units' names. It omits the inherited posts that inheritedInUse hides.
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
 	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
 		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")

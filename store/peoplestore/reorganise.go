@@ -27,7 +27,8 @@ func (p postRow) covers(q postRow, today string) bool {
 		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || q.ToDay != "" && q.ToDay <= p.ToDay)
 }
 
-// MergePosts moves the posts of the merged unit to its successor under their ids, so that sessions stay valid.
+// MergePosts moves a merged unit's accounts and unended posts to its successor, under their ids so that sessions stay valid. It ends
+// a post instead if its holder already has that role in the successor.
 func MergePosts(o *store.Reorganiser) error {
 	own, err := unendedPosts(o, []string{o.Unit})
 	if err != nil {
@@ -58,7 +59,7 @@ func MergePosts(o *store.Reorganiser) error {
 	return inheritPosts(o.TX, o.To)
 }
 
-// JoinCustomPosts gives the posts that the street has defined to the district. A title that is taken there gets the street's name.
+// JoinCustomPosts hands a joining street's custom posts to the district, and appends the street's name to titles that are taken.
 func JoinCustomPosts(o *store.Reorganiser) error {
 	var rows []customPostRow
 	if err := o.TX.Where("owner IN ?", []string{o.Unit, o.To}).Order("title").Find(&rows).Error; err != nil {

@@ -69,7 +69,7 @@ func (x Sessions) End(ctx context.Context, names ...string) error {
 	return db.ErrorOf(result, "end the sessions")
 }
 
-// DeleteCtx ends a session.
+// DeleteCtx deletes a session's row at once. Unlike End, it does not keep a later Save from creating the session again.
 func (x Sessions) DeleteCtx(ctx context.Context, token string) error {
 	return db.ErrorOf(x.s.db.Write(ctx).Where("token = ?", db.Hash([]byte(token))).Delete(&sessionRow{}), "end the session")
 }
@@ -92,7 +92,7 @@ func (x Sessions) Delete(token string) error { return x.DeleteCtx(context.Backgr
 // endedSessionRetention is longer than any request may run.
 const endedSessionRetention = time.Minute
 
-// Sweep removes sessions that ended a while ago, and returns how many.
+// Sweep deletes the sessions that ended at least endedSessionRetention ago, and returns how many.
 func (x Sessions) Sweep(ctx context.Context) (int64, error) {
 	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedSessionRetention))).Delete(&sessionRow{})
 	return result.RowsAffected, db.ErrorOf(result, "sweep sessions")

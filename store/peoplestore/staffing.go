@@ -11,8 +11,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// ApplyStaffing changes units, accounts and posts in one transaction, each with its audit entry. A post that the person holds already is not added
-// again.
+// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts already held.
 func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other

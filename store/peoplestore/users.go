@@ -103,9 +103,9 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
 }
 
-// ChangeUser updates only the fields of an account that the change sets, so concurrent changes do not overwrite each other. Setting
-// another user's password is recorded as a control, and the holder is notified. A disabled account keeps its posts but does not
-// staff them.
+// ChangeUser updates only the fields of an account that c sets, so concurrent changes do not overwrite each other. Setting another
+// user's password records a control and notifies the holder; setting one's own calls claimAccount. A disabled account keeps
+// its posts, but cannot act in them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if c.PasswordHash != nil {

@@ -18,7 +18,7 @@ type Pooling struct {
 	BreaksStatements bool
 }
 
-// Probe examines an address. A direct connection costs one query.
+// Probe connects to a PostgreSQL address, and reports whether a pooler there shares sessions and breaks prepared statements.
 func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 	a, err := pgx.Connect(ctx, address)
 	if err != nil {

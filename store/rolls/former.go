@@ -17,8 +17,8 @@ type unencryptedRollRow struct {
 
 func (unencryptedRollRow) TableName() string { return "unsealed_rolls" }
 
-// EncryptLegacy encrypts the rolls that an early release stored in plain text, as far as the query among selects them. Each has its own
-// transaction, so an interrupted run continues at the next start. Several programs may run it at once.
+// EncryptLegacy calls seal to encrypt each roll still in plain text whose case number the subquery among selects. Each roll has its
+// own transaction, so an interrupted run continues at the next start. Several programs may run it at once.
 func EncryptLegacy(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error) error {
 	for {
 		var left []unencryptedRollRow
@@ -44,13 +44,13 @@ func EncryptLegacy(ctx context.Context, d *db.DB, among clause.Expr, seal func(t
 	}
 }
 
-// WipeLater makes the next Wipe rewrite the tables.
+// WipeLater stores a request that the next Wipe vacuum the tables.
 func WipeLater(tx *gorm.DB) error {
 	return tx.Exec("INSERT INTO unsealed_rolls (roll) VALUES ('') ON CONFLICT DO NOTHING").Error
 }
 
-// Wipe rewrites the tables once all rolls are encrypted, to remove plain text from unused pages. It needs as much free disk space as they
-// take; if it fails, the next start tries again.
+// Wipe vacuums the tables of personal data to erase old plain text, if that is requested and all rolls are encrypted. It needs as
+// much free disk space as the tables take; if it fails, the next start tries again.
 func Wipe(ctx context.Context, d *db.DB) error {
 	var due []unencryptedRollRow
 	if err := d.Read(ctx).Limit(2).Find(&due).Error; err != nil || len(due) != 1 || due[0].Roll != "" {

@@ -24,20 +24,20 @@ type Column struct {
 	Renew func(row []string, value string) (string, seal.Age)
 }
 
-// Column describes, for key retirement, a table whose column body holds results of Roll.Seal. The first column of the key is the
-// roll's case; whose returns a row's identity within the roll.
+// Column returns the Column for a table's column "body", which holds results of Roll.Seal. key names the primary key's columns, the
+// roll's name first; whose maps their values to the argument whose of Seal.
 func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
 	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
 		return s.NamedRoll(row[0]).Renew(whose(row), value)
 	}}
 }
 
-// TextsColumn declares the column of the texts that are searched.
+// TextsColumn returns the Column for the encrypted search texts of all rolls, so that key retirement re-encrypts them.
 func (s *Safe) TextsColumn() Column {
 	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string { return "texts " + key[1] })
 }
 
-// Renew encrypts a result of Seal again with the current key, and returns the age of the stored value.
+// Renew re-encrypts a result of Seal with the current key, and says whether it was under that key, a former one, or unreadable.
 func (r Roll) Renew(whose, sealed string) (string, seal.Age) { return r.lock.Renew(whose, sealed) }
 
 // RenewAgent is Renew for a result of EncryptAgent.
@@ -49,7 +49,7 @@ func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
 	return Renewed(sealed, r.EncryptAgent(name))
 }
 
-// Renewed returns the current form of a deterministic value, and the age of the stored one.
+// Renewed returns current, a value's deterministic form under the current key, with seal.Current if stored equals it, else seal.Former.
 func Renewed(stored, current string) (string, seal.Age) {
 	if stored == current {
 		return current, seal.Current
@@ -84,8 +84,8 @@ func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
 	return c.eachStaleBatch(ctx, d, func([]staleValue) error { return nil })
 }
 
-// Rewrite encrypts the values of a column with the current key, and calls done after each batch. It skips a row that a program has changed
-// meanwhile or is changing, so repeat it until it finds none. It keeps no state: an interrupted run is run again.
+// Rewrite re-encrypts the values under former keys, calls done with each batch's number of writes, and returns the tally from before.
+// It skips rows that change meanwhile, so repeat it until Former is 0. It keeps no state: an interrupted run is run again.
 func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
 	return c.eachStaleBatch(ctx, d, func(batch []staleValue) error {
 		began, written := time.Now(), 0 //gongzhi:wallclock it measures how long the database was held
@@ -111,7 +111,7 @@ func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (T
 	})
 }
 
-// update replaces a value unless its row has changed.
+// update replaces v.stored by v.fresh, unless the value has changed or, on PostgreSQL, its row is locked.
 func (c Column) update(tx *gorm.DB, postgres bool, v staleValue) *gorm.DB {
 	table, column := clause.Table{Name: c.Table}, clause.Column{Name: c.Name}
 	unchanged := gorm.Expr("(?) = ? AND ? = ?", columnList(c.Key), v.key, column, v.stored)
@@ -173,6 +173,7 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 	return t, nil
 }
 
+// scanRow scans the n columns of the current row, and returns them both in the driver's types and as text.
 func scanRow(rows *sql.Rows, n int) (raw []any, texts []string, _ error) {
 	raw, texts = make([]any, n), make([]string, n)
 	into := make([]any, n)

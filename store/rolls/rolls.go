@@ -94,10 +94,10 @@ func (r Roll) errUndecryptable(whose string) error {
 	return fmt.Errorf("%s on the roll of %s cannot be opened: it was changed, or sealed with another key", whose, r.number)
 }
 
-// Name returns the digest of a name under the current key, by which a row is found.
+// Name returns the digest of a person's name under the roll's current key. Rows store it, to be found by name.
 func (r Roll) Name(name string) string { return nameDigest(r.ring.Keys[0], name) }
 
-// Names returns the digest of a name under each key. A row has one of them.
+// Names returns the digest of a name under the current and each former key, to find rows written under any of them.
 func (r Roll) Names(name string) (all []string) {
 	for _, k := range r.ring.Keys {
 		all = append(all, nameDigest(k, name))

@@ -43,8 +43,8 @@ func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
 	return secret, err
 }
 
-// CaseKey derives a key that belongs to one case from its secret, its random id and an optional scope within it. A case without a random
-// id keeps the secret itself, with which its codes were printed and its offers encrypted.
+// CaseKey derives a case's key from its secret, its random id and scope, an optional label for a part of the case. For an older case
+// without a random id it returns the secret itself, with which that case's codes were printed and its offers encrypted.
 func (s *Safe) CaseKey(tx *gorm.DB, number, scope string) (seal.Key, error) {
 	secret, uid, err := s.findSecret(tx, number)
 	if err != nil || uid == "" {
@@ -76,7 +76,7 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, ids.KeyID)
 }
 
-// Roll returns the roll of a case. It fails if the secret under which the case was filed is missing.
+// Roll returns the cipher for a case's roll. It fails before Unlock, and if the secret under which the case was filed is missing.
 func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	if _, err := s.Secret(tx, number); err != nil {
 		return Roll{}, err
@@ -84,7 +84,7 @@ func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	return s.NamedRoll(number), nil
 }
 
-// StandaloneRoll returns a roll that belongs to no case. It fails before Unlock.
+// StandaloneRoll returns the cipher for a roll that belongs to no case. It fails before Unlock.
 func (s *Safe) StandaloneRoll(name string) (Roll, error) {
 	if len(s.ring.Keys) == 0 {
 		return Roll{}, errLocked
@@ -92,8 +92,8 @@ func (s *Safe) StandaloneRoll(name string) (Roll, error) {
 	return s.NamedRoll(name), nil
 }
 
-// NamedRoll returns a roll of an unlocked safe. Each roll has its own keys, so that two cannot be matched against each other. A row is
-// encrypted with the secret that was current when it was written.
+// NamedRoll returns the cipher for the roll called name, without checking that the safe is unlocked. Each roll has its own keys, so
+// that two cannot be matched against each other. A row is encrypted with the secret that was current when it was written.
 func (s *Safe) NamedRoll(name string) Roll {
 	ring := s.ring.For(purpose + name)
 	return Roll{name, ring, ring.Cipher()}

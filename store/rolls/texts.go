@@ -33,7 +33,7 @@ func (r textsRow) owner() string { return fmt.Sprint("texts ", r.Part) }
 // personSeparator separates two people in a textsRow. No stored text contains it.
 const personSeparator = "\x00"
 
-// AddTexts makes people searchable with Find. The caller must hold the lock of the roll.
+// AddTexts stores the encrypted search texts of some people, for Find. The caller must hold the database lock of the roll.
 func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
 	var all Texts
 	for _, p := range people {
@@ -47,7 +47,7 @@ func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
 // Texts collects the searchable texts of some hundred people.
 type Texts struct{ all strings.Builder }
 
-// Add appends the texts of one person.
+// Add validates the search texts of one person, and appends them, normalised, with the person's number.
 func (t *Texts) Add(p Text) error {
 	if err := db.CheckText(p.Texts...); err != nil {
 		return err
@@ -88,7 +88,7 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 // namePadding removes the spaces and dots with which names are padded or divided.
 var namePadding = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
 
-// Find returns, sorted, the numbers greater than after of the people whose texts or number contain a text. Spaces are ignored.
+// Find returns the sorted numbers, above after, of the people whose search texts or number contain text, ignoring spaces and middle dots.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	wanted := namePadding.Replace(record.NormalizeForSearch(text))
 	var found []string

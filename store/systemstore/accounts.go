@@ -110,7 +110,7 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 	})
 }
 
-// ChangeServiceAccount replaces a service account, unless it has changed since a.Revision.
+// ChangeServiceAccount replaces a service account, with the caller as grantor. It refuses if a.Revision is not the stored one.
 func (s *Store) ChangeServiceAccount(ctx context.Context, a record.ServiceAccount) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		old, err := lockService(tx, a.Code)
@@ -148,6 +148,7 @@ func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 	return row, db.RequireRow(tx, "users", "id", a.Responsible, store.CodeUser, "账号")
 }
 
+// auditServiceChange audits, under the label what, how the stored service account differs from old, whose Revision is 0 if it is new.
 func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) error {
 	now, err := readService(tx, old.Code)
 	if err != nil {

@@ -50,8 +50,8 @@ func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now ti
 	return db.ErrorOf(db.Once(tx, "subscription", "id").Create(&rows), "queue the pushes")
 }
 
-// QueuePushes moves a subscription from its position to another, and queues the pushes for the changes in between. It does nothing if
-// another server has moved it first.
+// QueuePushes advances a webhook subscription's feed position from sub.Position to the position to, and queues the given pushes.
+// It does nothing if another server has advanced it first.
 func (s *Store) QueuePushes(ctx context.Context, sub record.Subscription, to int64, pushes []record.Push, now time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		moved := tx.Model(&subscriptionRow{}).Where("id = ? AND place = ?", sub.ID, sub.Position).Update("place", to)
@@ -62,7 +62,7 @@ func (s *Store) QueuePushes(ctx context.Context, sub record.Subscription, to int
 	})
 }
 
-// QueueTestPush queues a push that belongs to no case.
+// QueueTestPush queues a test push for a service account's subscription, and ends any delay that the receiver has asked for.
 func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push, now time.Time) error {
 	return s.withSubscription(ctx, account, p.Subscription, "发送测试事件", func(tx *gorm.DB, sub record.Subscription) ([]record.AuditChange, error) {
 		if err := endPause(tx, sub.ID); err != nil {
@@ -131,8 +131,8 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 	})
 }
 
-// ResendPushes makes a push due now and resets its failures; with an empty id, all pushes that have failed and not arrived since. It
-// returns their number.
+// ResendPushes makes the push id due now and resets its failures; an empty id selects all undelivered pushes with failures, except
+// tests. It ends any delay that the receiver has asked for, and returns the number of pushes.
 func (s *Store) ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (n int64, err error) {
 	err = s.withSubscription(ctx, account, subscription, "重发事件", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
 		if err := endPause(tx, subscription); err != nil {
@@ -156,7 +156,7 @@ func (s *Store) ResendPushes(ctx context.Context, account, subscription, id stri
 	return n, err
 }
 
-// Pushes returns a page of the log of a subscription, newest first. state may be empty; after is the id with which the page before ended.
+// Pushes returns a page of a subscription's pushes, newest first, in one state or, if that is empty, in any. after is a push's id.
 func (r *Reader) Pushes(ctx context.Context, subscription string, state record.PushState, after string, limit int) (page record.Page[record.Push], err error) {
 	q := r.db.Read(ctx).Where("subscription = ?", subscription)
 	if state != "" {
@@ -176,7 +176,7 @@ func (r *Reader) Pushes(ctx context.Context, subscription string, state record.P
 	return page, err
 }
 
-// PushTroubles counts by subscription the events that have not arrived.
+// PushTroubles returns, by subscription, the counts of waiting, failing and failed pushes, tests apart, and the oldest one's error.
 func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTrouble, error) {
 	var rows []struct {
 		Subscription             string

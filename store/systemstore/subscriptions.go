@@ -41,6 +41,7 @@ func subscriptionOwner(id string) string { return "subscription " + id }
 // maxSubscriptions is how many subscriptions an account may have.
 const maxSubscriptions = 5
 
+// readSubscriptions returns the subscriptions that q selects, oldest first. A URL and secrets that cannot be decrypted stay empty.
 func (r *Reader) readSubscriptions(q *gorm.DB) ([]record.Subscription, error) {
 	return db.List(q.Order("created, id"), "subscriptions", func(row subscriptionRow) (_ record.Subscription, err error) {
 		var t subscriptionTarget
@@ -61,7 +62,7 @@ func (r *Reader) Subscriptions(ctx context.Context, account string) ([]record.Su
 	return r.readSubscriptions(q)
 }
 
-// Subscription finds a subscription of an account.
+// Subscription returns an account's subscription with this id, or a not-found error.
 func (r *Reader) Subscription(ctx context.Context, account, id string) (record.Subscription, error) {
 	return r.readSubscription(r.db.Read(ctx), account, id)
 }
@@ -85,7 +86,8 @@ func (s *Store) encryptTarget(sub record.Subscription) (string, error) {
 	return s.core.Vault().Seal(text, subscriptionOwner(sub.ID))
 }
 
-// CreateSubscription adds a subscription to the events after sub.Position.
+// CreateSubscription stores and audits a subscription to the events after sub.Position. It refuses a URL that the account has
+// already subscribed, and more than maxSubscriptions.
 func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription) error {
 	target, err := s.encryptTarget(sub)
 	if err != nil {
@@ -117,7 +119,7 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 	})
 }
 
-// withSubscription runs a person's change to a subscription in a transaction, and writes it to the audit log as what.
+// withSubscription runs do on a subscription in a transaction, and writes the changes it returns to the audit log as action what.
 func (s *Store) withSubscription(ctx context.Context, account, id, what string, do func(*gorm.DB, record.Subscription) ([]record.AuditChange, error)) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		a, err := lockService(tx, account)
@@ -136,8 +138,8 @@ func (s *Store) withSubscription(ctx context.Context, account, id, what string, 
 	})
 }
 
-// ChangeSubscription applies change to the URL, the secrets, the types and the state of a subscription. It ends a pause that the
-// receiver has asked for.
+// ChangeSubscription stores the URL, secrets, types and state that change sets, and audits that as the action what. It also ends
+// a pause that the receiver has asked for.
 func (s *Store) ChangeSubscription(ctx context.Context, account, id, what string, change func(*record.Subscription)) error {
 	return s.withSubscription(ctx, account, id, what, func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
 		sub := old
@@ -177,6 +179,7 @@ func receiverHost(sub record.Subscription) string {
 	return u.Host
 }
 
+// subscriptionChanges returns the audit log's entries for a changed URL (its host only), event types and state.
 func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
 	states := map[record.SubscriptionState]string{record.SubscriptionActive: "推送中", record.SubscriptionPaused: "已暂停", record.SubscriptionGone: "对方已拒收"}
 	var changes []record.AuditChange

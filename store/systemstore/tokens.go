@@ -50,7 +50,7 @@ func (r *Reader) ServiceTokens(ctx context.Context, account string) ([]record.Se
 	return readTokens(r.db.Read(ctx).Where("account = ?", account))
 }
 
-// ServiceToken returns the token with a digest, or nil.
+// ServiceToken returns the token with this digest, even a revoked or expired one, or nil if there is none.
 func (r *Reader) ServiceToken(ctx context.Context, digest string) (*record.ServiceToken, error) {
 	found, err := readTokens(r.db.Read(ctx).Where("digest = ?", digest))
 	if err != nil || len(found) == 0 {
@@ -59,7 +59,7 @@ func (r *Reader) ServiceToken(ctx context.Context, digest string) (*record.Servi
 	return &found[0], nil
 }
 
-// AddServiceToken stores a token, unless its account has record.MaxTokens valid ones.
+// AddServiceToken stores and audits a token. It returns a conflict error if the account already has record.MaxTokens valid ones.
 func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		a, err := lockService(tx, t.Account)
@@ -82,7 +82,7 @@ func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) erro
 	})
 }
 
-// RevokeServiceToken ends a token. It is idempotent.
+// RevokeServiceToken marks an account's token as revoked and audits that. Revoking it again does nothing.
 func (s *Store) RevokeServiceToken(ctx context.Context, account, id string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		a, err := lockService(tx, account)

@@ -77,8 +77,8 @@ func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Tim
 	return s, wrapWorkplaceError("read the status", err)
 }
 
-// WorkplaceSends returns the times of the stored messages to a user, newest first, and the number that the next attempt of a
-// delivery gets.
+// WorkplaceSends returns the times of the stored messages to a user, newest first. answered is how many attempts of the given
+// delivery are stored, and so the number of its next attempt.
 func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error) {
 	var rows []workplaceSendRow
 	err = r.db.Read(ctx).Select("delivery", "n", "at").Where("user_id = ?", user).Order("at DESC").Find(&rows).Error
@@ -123,8 +123,8 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	return list, wrapWorkplaceError("claim the receipts", err)
 }
 
-// SettleReceipt stores the count of checks of a receipt and the time of the next. With a reason it also notes that on the delivery
-// and, if failed is set, marks the delivery as failed.
+// SettleReceipt stores how often a message's receipt was checked, and when to check next. If the delivery is in the state sent, a
+// non-empty reason is stored on it, and failed then marks it as failed.
 func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
 	return wrapWorkplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error

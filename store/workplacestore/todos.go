@@ -35,8 +35,8 @@ func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	return db.ErrorOf(db.Once(s.db.Write(ctx)).Create(&row), "ask for a to-do of the workplace app")
 }
 
-// dueTodosQuery selects the to-dos that need a call. A to-do is wanted while its task is open and held by a post of its user, or of a
-// person whom the user represents, and while the user has the same workplace account.
+// dueTodosQuery returns the SQL for to-dos to create, redate or close. A to-do is wanted while its task is open and held by a post
+// of its user, or of a person whom the user represents, and while the user is enabled and has the same workplace account.
 func dueTodosQuery() string {
 	return `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open
@@ -53,7 +53,7 @@ func dueTodosQuery() string {
 }
 
 // ClaimTodos leases, until a moment, up to limit to-dos that must be created, redated or closed in the workplace app. Those to be
-// closed come first.
+// closed come first. day is the date on which the users' posts and delegations must be valid.
 func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) (list []workplace.Todo, err error) {
 	var due []workplace.Todo
 	err = db.Each(s.db.Read(ctx), func(rows *sql.Rows) error {

@@ -42,7 +42,7 @@ type client struct {
 	retriesForever bool
 }
 
-// apiBase returns the URL of the API for that of the site, which may have a base path.
+// apiBase validates a site's address and returns its API URL. It refuses http:// to another machine unless allowHTTP is set.
 func apiBase(address string, allowHTTP bool) (string, error) {
 	if address = strings.TrimSpace(address); address == "" {
 		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn", serverVariable)

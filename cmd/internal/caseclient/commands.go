@@ -70,7 +70,7 @@ func argumentRange(least, most int) cobra.PositionalArgs {
 	}
 }
 
-// casePath returns the path of a case whose number may have been typed with full-width characters.
+// casePath returns the API path of a case for a typed number, which may be full-width. It refuses an empty number or a slash.
 func casePath(typed string) (string, error) {
 	number := strings.TrimSpace(width.Fold.String(typed))
 	if strings.Trim(number, ".") == "" || strings.Contains(number, "/") {

@@ -31,7 +31,7 @@ func sanitize(text string) string {
 	}, text)
 }
 
-// printValue writes a value as one line of JSON, or decodes it and prints it with text. JSON keeps the fields unknown to this program.
+// printValue prints value as one line of JSON if asJSON is set. Otherwise it converts value to a T and has the function text print it.
 func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T)) error {
 	raw, err := json.Marshal(value)
 	if err != nil {
@@ -70,7 +70,7 @@ func displayWidth(text string) (n int) {
 	return n
 }
 
-// printTable prints rows in aligned columns. text/tabwriter would count a Chinese character as one.
+// printTable sanitizes rows in place and prints them in aligned columns. text/tabwriter would misjudge the width of Chinese text.
 func printTable(w io.Writer, rows [][]string) {
 	widths := map[int]int{}
 	for _, row := range rows {

@@ -117,7 +117,7 @@ type filing struct {
 	in   cases.CaseInput
 }
 
-// attach uploads the attachments of the case (files) and of its form fields (papers, each field=file), and completes the input.
+// attach uploads files (paths) and papers (each field=path), puts the ids of papers into form, and sets f.in.Files and f.in.Form.
 func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, files, papers []string) (err error) {
 	for _, name := range files {
 		id, err := f.upload(ctx, name)
@@ -182,7 +182,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	return stored.ID, nil
 }
 
-// send files the case, and waits a while for the engine to confirm it.
+// send files the case and polls, once per pause, until the engine confirms it. After maxConfirmationPolls the result stays pending.
 func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.FilingResult, _ error) {
 	body, err := json.Marshal(f.in)
 	if err != nil {

@@ -110,7 +110,8 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	return nil
 }
 
-// followFeed prints events until its context ends. It saves a position after the events before it, so a restart repeats rather than skips.
+// followFeed prints the events of all cases until ctx ends. It starts at the position in cursorFile, else at after, else now.
+// It saves the position in cursorFile only after printing, so that a restart repeats events rather than skips them.
 func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error {
 	saved := ""
 	if cursorFile != "" {

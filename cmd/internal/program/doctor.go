@@ -16,7 +16,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Doctor returns the command that checks a program's connections. onFolder adds the settings of the data folder; it is nil in a cluster.
+// Doctor returns the command that checks the connections of the server or, if server is false, of a worker. onFolder adds the
+// data folder's settings to the diagnosis; it is nil in a cluster.
 func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command {
 	d := doctor.Diagnosis{Server: server}
 	c := &cobra.Command{Use: "doctor", Short: "试一遍数据库、流程引擎、附件、邮件等各项连接，说明哪里不通、为什么；不改动数据", Args: cobra.NoArgs,

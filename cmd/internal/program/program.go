@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/maintenance/integrity"
 )
 
-// Main runs the root command with a context that SIGINT and SIGTERM cancel, and exits on an error.
+// Main adds the command version to root, runs root with a context that SIGINT and SIGTERM cancel, and exits on an error.
 func Main(root *cobra.Command) {
 	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
@@ -28,7 +28,7 @@ func Main(root *cobra.Command) {
 	Must(root.ExecuteContext(ctx))
 }
 
-// Must prints a non-nil error and exits: with 2 if only the results of cases break a rule, otherwise with 1.
+// Must prints a non-nil error and exits with status 1, or with 2 for integrity.WrongResults (intact logs, but wrong results).
 func Must(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "错误："+err.Error())

@@ -23,8 +23,8 @@ const (
 	maxSettingsSize = 1 << 20
 )
 
-// ReadSettings adds the settings files to the environment: env, and then the program's own, as its systemd unit does. A variable that is
-// already set keeps its value. The process's environment is changed because libraries read it too (AWS_…, OTEL_…, SSL_CERT_FILE).
+// ReadSettings sets the unset environment variables from the files env and own in settingsFolder, or else from the file that
+// GONGZHI_ENV_FILE names. It changes the process's environment because libraries read it too (AWS_…, OTEL_…, SSL_CERT_FILE).
 func ReadSettings(own ...string) error {
 	values, err := readSettings(settingsFolder, own, os.Environ(), os.Stderr)
 	for name, value := range values {
@@ -41,7 +41,7 @@ func ReadNamedSettings() error {
 	return ReadSettings()
 }
 
-// readSettings returns what the files add to environ.
+// readSettings returns the variables that environ lacks from the files env and own in folder, or from GONGZHI_ENV_FILE if that is set.
 func readSettings(folder string, own, environ []string, warn io.Writer) (map[string]string, error) {
 	set := map[string]string{}
 	for _, e := range environ {

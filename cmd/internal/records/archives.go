@@ -59,7 +59,7 @@ func blackOutCommand() *cobra.Command {
 	return c
 }
 
-// openArchive verifies an archive. Its attachments can be read until the file is closed.
+// openArchive opens a case archive and verifies its signature, against the public key if given. Read attachments before closing it.
 func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	file, err := os.Open(name)
 	if err != nil {

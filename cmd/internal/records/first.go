@@ -24,7 +24,7 @@ import (
 
 // The first units and accounts of an installation come from the command line, by the rules of the API; afterwards the console makes them.
 
-// applyChange runs f on the database as the operator, and prints the text that f returns.
+// applyChange opens the store, runs f with the operating system's user as the audit log's actor, and prints the text that f returns.
 func (d *database) applyChange(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
 	var made string
 	err := d.withStore(c, func(s *stores.Store) (err error) {
@@ -88,7 +88,7 @@ func listRoles() string {
 	return strings.Join(all, "、")
 }
 
-// addUser creates an account with its post. It validates the role and the unit before it reads the password.
+// addUser creates an account with a post and returns the message to print. It validates role and unit before it reads the password.
 func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
 		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, listRoles())
@@ -144,6 +144,7 @@ func unitCommand(url string) *cobra.Command {
 	return unit
 }
 
+// addUnit validates and creates a unit, and returns the message to print.
 func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, error) {
 	if err := validateLikeAPI(in); err != nil {
 		return "", err
@@ -169,7 +170,7 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
 }
 
-// AsOperator returns a context whose audit entries name the account that runs the command.
+// AsOperator returns a context whose audit entries name the operating system's user who runs the command.
 func AsOperator(ctx context.Context) context.Context {
 	return record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: operatorName()}, Area: record.Everywhere, At: time.Now()})
 }

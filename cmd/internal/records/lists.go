@@ -73,7 +73,7 @@ func importCommand(url string) *cobra.Command {
 	return c
 }
 
-// importList prints how a file differs from the list in force, and publishes it as a new version if yes is set.
+// importList prints how f differs from the district's list. If it differs and yes is set, it publishes f with why as the reason.
 func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile, district, why string, yes bool) error {
 	current, err := loadListInForce(ctx, s, district)
 	if err != nil {

@@ -23,8 +23,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Commands returns the commands. url is the database that is used when the command line names none; empty means the folder
-// of --data.
+// Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the folder of --data.
 func Commands(url string) []*cobra.Command {
 	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
 		blackOutCommand(), keyCommand(url)}
@@ -156,7 +155,7 @@ func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) e
 	})
 }
 
-// printVerification prints the result of verifying a hash chain, and returns an error if the chain is broken.
+// printVerification prints the result of verifying a hash chain under the heading of, and returns an error if the chain is broken.
 func printVerification(out io.Writer, of string, v record.Verification) error {
 	fmt.Fprintf(out, "%s：%d 条记录，链尾 %s\n", of, v.Events, v.Head)
 	for _, b := range v.Broken {

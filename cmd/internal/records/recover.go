@@ -9,8 +9,8 @@ import (
 	"gongzhi/internal/maintenance/repair"
 )
 
-// RecoverCommand returns the command recover. run calls app.Recover with the settings of the program. data takes the flag
-// --data; it is nil in a cluster.
+// RecoverCommand returns the command that rebuilds, from the event log, the open cases that the engine has lost. run does the work.
+// data receives the flag --data; it is nil in a cluster.
 func RecoverCommand(data *string, run func(context.Context, io.Writer, repair.RecoverOptions) error) *cobra.Command {
 	var o repair.RecoverOptions
 	c := &cobra.Command{Use: "recover [办件编号…]", Short: "流程引擎的数据丢了或者旧了：按记录重建在办的办件",

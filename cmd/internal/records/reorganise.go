@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// reorganiseCommands returns the commands that move and merge a unit. They reach across the areas of administrators.
+// reorganiseCommands returns the commands that move and merge a unit. Unlike an administrator, they are not limited to one area.
 func (d *database) reorganiseCommands() []*cobra.Command {
 	move := &cobra.Command{Use: "move CODE PARENT", Short: "把单位划到另一个上级"}
 	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}

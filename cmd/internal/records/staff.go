@@ -66,7 +66,7 @@ func staffCommand(url string) *cobra.Command {
 	return all
 }
 
-// previewStaffImport prints and returns what a table would add.
+// previewStaffImport prints and returns the units, accounts and posts that f would add. It refuses open questions and invalid rows.
 func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f tableFile) (none record.Staffing, _ error) {
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
@@ -110,7 +110,7 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	return r.Staffing, nil
 }
 
-// saveStaff stores an import. It first writes the initial passwords to the file to, so that none is lost; scripts would log the output.
+// saveStaff generates initial passwords, writes them to the new file named to, stores the import, and returns the message to print.
 func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
 	if len(change.Users) == 0 {
 		return "已导入", s.ApplyStaffing(ctx, change)

@@ -18,7 +18,7 @@ type tableFile struct {
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
-// readWithAnswers calls once to read the table, and calls it again with more answers as long as f answers any of its questions.
+// readWithAnswers calls once, which parses the table and returns questions about it, until f.answers answers no further question.
 func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table.Question, error)) error {
 	answers := map[string]string{}
 	for {

@@ -96,7 +96,7 @@ func readCheckpoints(paths []string, number string) ([]string, error) {
 	return kept, nil
 }
 
-// checkpointCommand returns the command that compares a checkpoint with saved ones, while there is nothing to recount yet.
+// checkpointCommand returns the command that compares a poll's checkpoint with saved ones, to detect a forked or shortened ledger.
 func checkpointCommand() *cobra.Command {
 	var key string
 	var points []string
@@ -266,6 +266,7 @@ func printCount(out io.Writer, r verify.Report) {
 	fmt.Fprintf(out, "重新计票的结论：%s\n", verify.OutcomeName(r.Outcome))
 }
 
+// thresholdState returns Passed or Failed for the test of a threshold, or Skipped if it decides nothing or its figures are withheld.
 func thresholdState(t verify.Result) verify.State {
 	switch {
 	case !t.Decides || t.Withheld:

@@ -99,6 +99,7 @@ func formName(c record.Case) string {
 
 func lastChangeTime(c record.Case) time.Time { return *cmp.Or(c.ClosedAt, &c.ChangedAt) }
 
+// formatMoment formats t in China's time zone, as 2026年9月21日（周一） 15:04.
 func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }

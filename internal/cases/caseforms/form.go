@@ -74,6 +74,7 @@ type formFormatter struct {
 	closed  *time.Time
 }
 
+// newFormFormatter returns a formatter for the filing's schema and layout. Units get their names as of closed, or today's if it is nil.
 func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.Time) (formFormatter, error) {
 	var root schema
 	var ui struct {
@@ -96,6 +97,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 	return formFormatter{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
 }
 
+// decodeJSON decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
 func decodeJSON(raw json.RawMessage) (value any) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
@@ -222,6 +224,7 @@ func (f formFormatter) formatValue(s schema, value any, path string) string {
 	return text
 }
 
+// formatObject returns an object's filled properties as 标题：值, joined by ；. A missing boolean is written as 否.
 func (f formFormatter) formatObject(s schema, values map[string]any, path string) string {
 	var parts []string
 	for _, p := range s.Properties {
@@ -239,6 +242,7 @@ func (f formFormatter) formatObject(s schema, values map[string]any, path string
 	return strings.Join(parts, "；")
 }
 
+// formatList returns a list as text: files as their count, over 12 communities by street, objects as numbered lines, others with 、.
 func (f formFormatter) formatList(s schema, values []any, path string) string {
 	if f.widgets[path] == string(procedure.FieldFile) && len(values) > 0 {
 		return fmt.Sprintf("%d 份", len(values))
@@ -258,7 +262,7 @@ func (f formFormatter) formatList(s schema, values []any, path string) string {
 	return strings.Join(texts, separator)
 }
 
-// unitName names a unit as it was called when the case was closed.
+// unitName returns a unit's name at f.closed, or its current name if that is nil. An unknown code is returned as it is.
 func (f formFormatter) unitName(code string) string {
 	if f.closed != nil {
 		return cmp.Or(f.units[code].NameAt(*f.closed), code)
@@ -266,8 +270,8 @@ func (f formFormatter) unitName(code string) string {
 	return cmp.Or(f.units[code].Name, code)
 }
 
-// formatByStreet lists communities with a line for each street. A closed case names every community, because a street's number of them may
-// change later.
+// formatByStreet returns the number of communities and a line of names for each street. All of a street's communities are written
+// as 全部 N 个社区, but not in a closed case, because the street's number of them may change later.
 func (f formFormatter) formatByStreet(codes []any) string {
 	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
 	for _, own := range groupBy(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {

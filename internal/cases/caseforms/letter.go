@@ -127,8 +127,8 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 	return text, nil
 }
 
-// addFields adds the private fields and tables that the letter quotes, which never reach the workflow. A migration cannot remove or retype a
-// field that has a value.
+// addFields sets in values the text of each private field and table that the letter quotes, as it was when the letter was issued;
+// the workflow never gets these. The current schema serves, because a migration cannot remove or retype a field that has a value.
 func (l *Letter) addFields(values map[string]string, c document.Case, filing record.Filing) error {
 	f, err := newFormFormatter(cases.FilingView{Schema: c.Procedure.Schema, UI: c.Procedure.UI}, c.Units, &l.event.At)
 	if err != nil {
@@ -183,8 +183,8 @@ type answer struct {
 	unit, opinion string
 }
 
-// decisiveAnswers returns the answers by which a stage last ended before an event. Where the answers differ, these are the ones that prevailed.
-// Those of added signers and helpers are left out.
+// decisiveAnswers returns the answers of a stage's last round that ended before the event numbered before. Where they differ, it
+// returns only those that match the stage's result. Answers of added signers and helpers are left out.
 func decisiveAnswers(c document.Case, stage string, before int64) (ended []answer) {
 	var open []answer
 	for _, e := range c.Events {
@@ -220,6 +220,7 @@ func joinOpinions(answers []answer) string {
 	return cmp.Or(strings.Join(opinions, "\n"), "（无）")
 }
 
+// joinUnits returns the distinct names of the units that gave the answers, joined by 、.
 func joinUnits(answers []answer) string {
 	var units []string
 	for _, a := range answers {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// opinionRows returns a row of the approval form for each task that has ended, by stage and round in the order in which these
-// began.
+// opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows are grouped
+// by stage and round, in the order in which these began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) })
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
@@ -59,8 +59,8 @@ func wasNotNeeded(t cases.TaskView) bool {
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
 }
 
-// describeOutcome returns how a task ended. If the answer's button is an instruction to the user, the answer's recorded wording is used.
-// Only the label shows that, because districts write their own labels and a stage's labels can differ from case to case.
+// describeOutcome returns the label of a task's answer, or why the task closed unanswered. A label that instructs the user (it has
+// 写明) is replaced by the answer's recorded wording. Only the label shows this, because labels differ by district and by case.
 func describeOutcome(t cases.TaskView) string {
 	for _, o := range t.Options {
 		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
@@ -106,6 +106,7 @@ func tallyStages(tasks []cases.TaskView) (all []string) {
 	return all
 }
 
+// answerLabel returns the label of t's answer, 未答 if t is open, or 没有答复 if it closed unanswered.
 func answerLabel(t cases.TaskView) string {
 	switch {
 	case t.Unfinished():

@@ -44,7 +44,7 @@ var ErrTooLarge = fmt.Errorf("档案至多 %d MB，其中的文字每份至多 %
 type Archive struct {
 	About       string                // which case, and when it was made: signed, and never blacked out
 	Texts       map[string][]byte     // by name
-	Attachments map[string]Attachment // those that are still there, by names that begin with Papers
+	Attachments map[string]Attachment // the attachments not yet removed, by name; names begin with Papers
 	proof       proof
 }
 
@@ -68,7 +68,7 @@ func (open Attachment) hash(seed []byte) ([]byte, int64, error) {
 	return h.Sum(nil), size, err
 }
 
-// names returns the names of the files that are there, in order.
+// names returns the sorted names of the texts and of the attachments that have not been removed.
 func (a *Archive) names() []string {
 	return slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(a.Texts)), maps.Keys(a.Attachments))))
 }
@@ -90,7 +90,7 @@ func (a *Archive) RemovedAttachments() []string {
 // IsAttachment reports whether a file name is that of an attachment rather than a text.
 func IsAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
 
-// Sign creates a signed archive. key is the signer's public key.
+// Sign returns a signed archive of the files, or ErrTooLarge. about is one line that names the case; key is signer's public key.
 func Sign(about string, texts map[string][]byte, attachments map[string]Attachment, signer note.Signer, key string) (*Archive, error) {
 	a := &Archive{About: about, Texts: texts, Attachments: attachments, proof: proof{Key: key, Files: map[string]node{}}}
 	text, total := Format+"\n"+about+"\n", int64(0)
@@ -113,7 +113,7 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 	return a, err
 }
 
-// signedLine returns the signed line of a file (its hash, its number of characters if it is a text, its name) and its size.
+// signedLine computes a file's line in the signed note (hash, number of characters if it is a text, name) and its size in bytes.
 func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 	n, attachment := a.proof.Files[name], a.Attachments[name]
 	content, there := a.Texts[name]
@@ -160,8 +160,8 @@ func (a *Archive) WriteZip(out io.Writer) error {
 	return z.Close()
 }
 
-// Open reads and verifies an archive. With an empty key it uses the archive's own, which does not prove who made it. The attachments
-// stay in the file.
+// Open reads an archive and verifies it against the public key. An empty key accepts the archive's own, which does not prove who
+// made it. Attachments are read from file on demand, so file must stay open.
 func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	texts, attachments, err := unzip(file, size)
 	if err != nil {

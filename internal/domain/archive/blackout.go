@@ -84,7 +84,7 @@ func (a *Archive) hasMatch(p *regexp.Regexp) bool {
 	return false
 }
 
-// redactText blacks out numbers, private fields and patterns. It searches the original text, as one name may be part of another.
+// redactText returns text with identity and telephone numbers, the values of the private fields and all matches blacked out.
 func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range findNumbers(after) {
@@ -109,7 +109,7 @@ func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune
 	return after
 }
 
-// BlackLetters counts the redacted characters.
+// BlackLetters returns the number of redacted characters (█) in all texts.
 func (a *Archive) BlackLetters() (n int) {
 	for _, content := range a.Texts {
 		n += bytes.Count(content, []byte(string(Black)))

@@ -10,7 +10,7 @@ import (
 // formStart matches the start of a form in the JSON files: the application, a correction, and what the workflow knew of it.
 var formStart = regexp.MustCompile(`"(?:form|fields|facts)":\s*\{`)
 
-// privateValues returns the byte ranges of the named fields' values in every form of a text. The quotes of a string are left out.
+// privateValues returns the byte ranges, without quotes, of the named fields' values in each JSON form object in text.
 // It does not use a JSON decoder, because a text that was redacted before is no longer valid JSON.
 func privateValues(text []byte, fields []string) (ranges [][]int) {
 	at := 0
@@ -38,7 +38,7 @@ func privateValues(text []byte, fields []string) (ranges [][]int) {
 // chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs elsewhere by chance.
 var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
 
-// privateTexts returns the Chinese texts that the named fields have in any form of the archive, each once.
+// privateTexts returns the distinct values of the named form fields in the archive that have two Chinese characters in a row.
 func (a *Archive) privateTexts(fields []string) (texts []string) {
 	for _, content := range a.Texts {
 		for _, at := range privateValues(content, fields) {

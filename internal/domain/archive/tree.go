@@ -31,7 +31,7 @@ const (
 
 var errProof = errors.New("the proof does not fit")
 
-// taggedHash returns the SHA-256 of the kind prefix of, followed by a and b.
+// taggedHash returns the SHA-256 of the concatenation of its arguments. The first is a tag, such as ofLetter.
 func taggedHash(of byte, a, b []byte) []byte {
 	h := sha256.Sum256(slices.Concat([]byte{of}, a, b))
 	return h[:]
@@ -44,7 +44,7 @@ func (n node) isRedacted() bool {
 	return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil
 }
 
-// halves returns the two children of the node. Those of an unredacted node are derived from its seed.
+// halves returns the node's two children, or nil if it is fully redacted. An unredacted node derives them from its seed.
 func (n node) halves() []node {
 	if n.isReadable() {
 		return []node{{Seed: taggedHash(ofFirstSeed, n.Seed, nil)}, {Seed: taggedHash(ofSecondSeed, n.Seed, nil)}}

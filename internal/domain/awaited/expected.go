@@ -29,7 +29,7 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 	return Planner{calendar: cal, figures: pack.Figures}, err
 }
 
-// setExpectedDay returns the item with the expected day and the basis that the figure key gives it.
+// withDefaultPeriod returns item with its expected day and Basis set from the rule figure key: so many working days after Since.
 func (p Planner) setExpectedDay(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
@@ -69,8 +69,8 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	return item
 }
 
-// WaitItem returns the item of a wait for an outside body, without a holder. Its expected day ends the default period, or is w.Until
-// if that is later.
+// WaitItem returns the item of a wait for an outside body, without a holder. It is expected at the end of the default period, or
+// at w.Until if that is later.
 func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item := newCaseItem(c, Wait, w.Since)
 	item.Cause = "wait/" + c.Number + "/" + w.Wait
@@ -107,7 +107,7 @@ func (p Planner) SuspensionItem(c record.Case) Item {
 	return p.setExpectedDay(item, PeriodFigure)
 }
 
-// pausedSince returns the start of the deadline's current pause, or its anchor if it has none.
+// pausedSince returns the start of the deadline's current pause, or the deadline's own start if it is not paused.
 func pausedSince(d calendar.Deadline) time.Time {
 	for _, p := range d.Pauses {
 		if p.To == nil {

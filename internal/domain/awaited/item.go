@@ -44,11 +44,11 @@ type Item struct {
 	Kind      procedure.Kind
 	Task      string // id; empty for Wait, Pause and Suspension
 	Stage     string // name of the task's stage, of the wait or of the clock
-	Title     string // 经费到位确认
+	Title     string // the title of the stage, wait or clock, such as 经费到位确认
 	Does      string // what the holder has to do
-	Subject   string // 2026年10月
+	Subject   string // what the task is about, such as 2026年10月
 	Party     string // for Wait: the outside body whose reply is awaited
-	Ground    string // of Pause: see procedure.GroundTitle
+	Ground    string // for Pause: why the clock is paused; see procedure.GroundTitle
 	Lapsed    int    // for Lapses: how many rounds in a row ended without an answer
 
 	Holder   procedure.Holder // who must act, or follow the matter up
@@ -108,8 +108,8 @@ func DeadlineItem(t record.Task) Item {
 // MinLapses is how many rounds in a row must end by silence before an incident is raised. It is a product default [D].
 const MinLapses = 2
 
-// LapsesItem returns the item of a task whose holder let the rounds before it end by silence. It is late from the start, and its cause
-// stays the same over the rounds.
+// LapsesItem returns the item of a task whose holder left its previous rounds unanswered. The item is late from the start, and
+// its Cause is the same in every round.
 func LapsesItem(t record.Task) Item {
 	item := newTaskItem(t)
 	post := t.Post()

@@ -34,8 +34,8 @@ func (o Open) hasOpenWait() bool {
 	return slices.ContainsFunc(o.Waits, func(w record.Wait) bool { return w.Closed == nil })
 }
 
-// ExplainsPause reports whether a paused clock needs no item of its own: the procedure has paused it for a task or a wait that is open,
-// such as 补正. A pause that an official has ordered ends only when an official says so.
+// ExplainsPause reports whether the paused clock d needs no item of its own, because an open wait or an unpaused task, such as
+// 补正, accounts for the pause. It is always false for a pause that an official has ordered.
 func (o Open) ExplainsPause(d record.Deadline) bool {
 	if PausedByHand(d) {
 		return false

@@ -14,7 +14,7 @@ type Posts struct {
 	held  map[procedure.Role][]string // unit codes, sorted
 }
 
-// NewPosts indexes the units and the posts that are held. Of a post it reads Unit and Role.
+// NewPosts returns an index of the units and of the filled posts in held. It reads only the Unit and Role of each post.
 func NewPosts(units []record.Unit, held []procedure.Holder) Posts {
 	p := Posts{units: make(map[string]record.Unit, len(units)), held: map[procedure.Role][]string{}}
 	for _, u := range units {
@@ -71,7 +71,7 @@ func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.H
 	return append(p.heldAtOrAbove(seat.Role, unit), p.heldAtOrAbove(seat.Role, filer)...)
 }
 
-// heldAtOrAbove returns the held posts of a role on a unit's path, the nearest first. The path of a merged unit includes its successor.
+// heldAtOrAbove returns the filled posts of a role in a unit and its ancestors, nearest first. A merged unit's successor counts.
 func (p Posts) heldAtOrAbove(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range slices.Backward(strings.Split(p.units[unit].Path, "/")) {
@@ -93,6 +93,7 @@ func (p Posts) heldInDistrict(role procedure.Role, unit string) []procedure.Hold
 	return found
 }
 
+// newHolder returns the Holder for a role in a unit, with their display names, whether or not the post is filled.
 func (p Posts) holder(role procedure.Role, unit string) procedure.Holder {
 	return procedure.Holder{Unit: unit, UnitName: p.units[unit].Name, Role: role, RoleName: role.Title()}
 }

@@ -54,7 +54,7 @@ type Document[T any] struct {
 	Data func(context.Context) (T, error)
 }
 
-// Exists reports whether the facts of the document are on record.
+// Exists reports whether the document can be produced already, which is when it has Data.
 func (d Document[T]) Exists() bool { return d.Data != nil }
 
 // Case is the record of a case, as far as the session may read it.
@@ -101,7 +101,7 @@ func Define[T any](s Spec[T]) Kind {
 		Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
 }
 
-// Allows returns an error if the session may not read the documents of a case.
+// Allows returns nil if the user of ctx may read the case's documents of this kind, and otherwise the refusal.
 func (k Kind) Allows(ctx context.Context, c Case) error {
 	if k.MayRead == nil {
 		return nil

@@ -104,10 +104,10 @@ func (f *File) WriteWord(w io.Writer) error { return f.file.Write(w) }
 // WriteHTML streams the documents as a page for preview and print.
 func (f *File) WriteHTML(w io.Writer) error { return dochtml.Write(w, f.Title, &f.file) }
 
-// Word returns the Word file.
+// Word returns the documents as the bytes of a .docx file.
 func (f *File) Word() []byte { return f.file.Bytes() }
 
-// HTML returns the page.
+// HTML returns the documents as a complete HTML page for preview and print.
 func (f *File) HTML() string {
 	var b bytes.Buffer
 	_ = f.WriteHTML(&b) // a buffer does not fail

@@ -74,8 +74,8 @@ type Score struct {
 	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
 }
 
-// Score awards points in proportion to the share of the target reached, capped at the target. communities is the
-// unit's number of communities; a unit with none gets the target of one.
+// Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is prorated to p, and
+// a target for each community is multiplied by communities, the unit's number of them (at least 1).
 func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	s := Score{Part: t.Part, Whole: t.Whole, Share: i.Source.Way.Share(), Target: i.Target}
 	if i.Each && !s.Share {

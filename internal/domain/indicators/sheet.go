@@ -48,7 +48,7 @@ const (
 // Share reports whether the result is a ratio of part to whole, as opposed to a count.
 func (w Way) Share() bool { return w == Timely || w == Answers || w == States }
 
-// OfRegister reports whether rows are counted, and not what happened in cases.
+// OfRegister reports whether w counts the rows of a register, as opposed to cases, tasks or answers.
 func (w Way) OfRegister() bool { return w == Rows || w == States }
 
 // Source (来源) says where an indicator is counted.

@@ -71,7 +71,7 @@ var kindWords = func() func(string) string {
 	return table.Synonyms(all)
 }()
 
-func setKind(i *procedure.ListItem, text string) string {
+func setKind(i *procedure.ListItem, text string) string { // the result is why text is invalid, or ""
 	for kind, title := range kindTitles {
 		if kindWords(strings.ToUpper(text)) == title {
 			i.Kind = kind
@@ -81,12 +81,12 @@ func setKind(i *procedure.ListItem, text string) string {
 	return "只能填职责、协助或负面"
 }
 
-func setKeywords(i *procedure.ListItem, text string) string {
+func setKeywords(i *procedure.ListItem, text string) string { // splits text into words; the result (an error text) is always ""
 	i.Keywords = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("、，,；; /|\n\t", r) })
 	return ""
 }
 
-func setValidUntil(i *procedure.ListItem, text string) string {
+func setValidUntil(i *procedure.ListItem, text string) string { // 长期 clears the date; the result is why text is invalid, or ""
 	if slices.Contains([]string{"", "长期", "长期有效", "长期性", "永久", "常年"}, text) {
 		i.ValidUntil = ""
 		return ""

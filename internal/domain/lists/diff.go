@@ -9,7 +9,7 @@ import (
 // ItemChange is the change to one item between two versions of a list.
 type ItemChange = procedure.ItemChange
 
-// Diff returns the changes that turn one list into another, in list order.
+// Diff matches items by number, and returns the additions and changes in the order of to, followed by the removals.
 func Diff(from, to []procedure.ListItem) []ItemChange {
 	find := func(items []procedure.ListItem, no string) *procedure.ListItem {
 		i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == no })
@@ -43,8 +43,7 @@ func equalItems(a, b procedure.ListItem) bool {
 		a.ValidUntil == b.ValidUntil && a.Case == b.Case && a.Conditions == b.Conditions && slices.Equal(a.Communities, b.Communities)
 }
 
-// MergeAdmitted returns the imported items plus those of the current list that cases admitted. Only their cases add and remove
-// these.
+// MergeAdmitted returns brought plus the items of current that cases admitted, which replace brought items of the same number.
 func MergeAdmitted(brought, current []procedure.ListItem) []procedure.ListItem {
 	next := slices.Clone(brought)
 	for _, item := range current {
@@ -61,7 +60,7 @@ func WithoutAdmitted(items []procedure.ListItem) []procedure.ListItem {
 	return slices.DeleteFunc(slices.Clone(items), func(i procedure.ListItem) bool { return i.Case != "" })
 }
 
-// VersionReason returns the reason for the notice of a new version: the given one, or a default.
+// VersionReason returns given, or else a default reason for a new list version. base is the previous version, "" for the first.
 func VersionReason(given, base string) string {
 	switch {
 	case given != "":

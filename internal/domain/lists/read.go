@@ -171,8 +171,8 @@ func checkKeywords(words []string) string {
 
 func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
-// numberItems gives every item a unique number. An office's three lists often each begin with 1; then it renumbers all items and
-// returns true.
+// numberItems gives each unnumbered item its number in the current list, or else a free one. If the file repeats a number (three
+// lists often each begin with 1), it first discards all of the file's numbers, and returns true.
 func (r *reader) numberItems() (again bool) {
 	items, used := r.report.Items, map[string]bool{}
 	again = slices.ContainsFunc(items, func(i procedure.ListItem) bool {

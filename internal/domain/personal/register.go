@@ -37,7 +37,7 @@ type Set struct {
 	Fields map[string]string `json:"fields"`
 }
 
-// Load reads the register.
+// Load parses the embedded inventory of personal data, register.json.
 func Load() (Register, error) {
 	var r Register
 	if err := json.Unmarshal(registerJSON, &r); err != nil {

@@ -96,7 +96,8 @@ func (r *reader) noteIgnoredColumns() {
 	}
 }
 
-// readLine converts the cells of a row, and empties those that are not imported.
+// readLine parses a row into a line, with parse errors in its problems. It normalizes the row's cells, empties those that are not
+// imported, and rejects the row if its first column is empty.
 func (r *reader) readLine(row *table.Row) *line {
 	l := &line{Row: row, problems: map[int]string{}, ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}}}
 	for _, i := range r.layout.ignored {
@@ -161,7 +162,7 @@ func (r *reader) rowID(row record.ImportedRow) string {
 	return ""
 }
 
-// checkLine rejects the cells of a line that break the form's rules or name a unit outside the importer's area.
+// checkLine rejects the cells of a line that could not be parsed, break the form's rules or name a unit outside the importer's area.
 func (r *reader) checkLine(l *line) {
 	for i := range l.Cells {
 		if why := l.problems[i]; why != "" {

@@ -38,7 +38,7 @@ func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []strin
 	return heads
 }
 
-// skipUnchangedLines leaves out the lines that the register has as they are, and returns its rows by ID. A stored row stands for one line only.
+// skipUnchangedLines leaves out each line that equals a stored row, asking first if it has no key. It returns all stored rows by ID.
 func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow {
 	byID, byName := map[string]record.RegisterRow{}, map[string][]record.RegisterRow{}
 	for _, row := range r.Stored {
@@ -72,8 +72,8 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 	return byID
 }
 
-// askSame asks the user whether lines without a key are duplicates of the rows that they equal; they may be namesakes, or a second
-// payment. It returns true unless the user has said no.
+// askSame asks whether keyless lines like l are duplicates or, say, namesakes, and returns true unless the user denies it. Lines
+// with the same about share one question; other is the Chinese name of the row that l equals.
 func (r *reader) askSame(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
 		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",

@@ -100,7 +100,7 @@ func (r Register) buildLayout() layout {
 	return l
 }
 
-func (l *layout) add(c table.Column) int {
+func (l *layout) add(c table.Column) int { // the result is the new column's index
 	l.Columns = append(l.Columns, c)
 	return len(l.Columns) - 1
 }
@@ -181,7 +181,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	return c
 }
 
-// wordColumn completes a column that takes one of some words, in any width and case.
+// wordColumn returns c as a column of kind table.Word that accepts only the values in list, in any width and case.
 func wordColumn(c table.Column, list []string) table.Column {
 	c.Kind, c.Words = table.Word, list
 	c.Means = func(text string) string { return findWord(list, text) }
@@ -201,7 +201,7 @@ func foldText(text string) string {
 	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
 }
 
-// dropListNames returns the names of units for a drop-down list, which holds at most 255 characters.
+// dropListNames returns the units' names for a drop-down list, or nil if together they exceed 250 characters (a list holds 255).
 func dropListNames(units []record.Unit) (names []string) {
 	for _, u := range units {
 		names = append(names, u.Name)

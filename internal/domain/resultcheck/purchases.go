@@ -64,7 +64,7 @@ func (c *checker) checkPurchase() {
 	}
 }
 
-// checkAward reports an award to a void offer, one made with too few valid offers, and prices that differ from the sealed offers.
+// checkAward reports an award to a void offer or with too few valid offers, and prices that differ from those sealed in round.
 func (c *checker) checkAward(notice entry, round int) {
 	f := formAt[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })

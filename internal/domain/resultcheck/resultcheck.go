@@ -76,7 +76,7 @@ func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	}
 }
 
-// formAt decodes the form of the last answer that carried one, up to and including an event.
+// formAt decodes the last answer form recorded up to and including upTo, or returns the zero T. An error is kept in c.err.
 func formAt[T any](c *checker, upTo entry) (f T) {
 	for i := len(c.entries) - 1; i >= 0; i-- {
 		if e := c.entries[i]; e.Seq <= upTo.Seq && e.Type == procedure.TaskAnswered && len(e.Fields) > 0 {

@@ -18,8 +18,8 @@ type Purchase struct {
 	Limit  int64 // under which it was accepted
 }
 
-// CheckSplit returns, by number, the purchases of one buyer that reach the limit together with the others of their item and year. Where
-// the limit has changed, the highest counts.
+// CheckSplit detects split purchases of one buyer. It returns a finding, by purchase number, for each of two or more purchases of
+// one item and year whose total reaches the purchase limit. Where their limits differ, the highest counts.
 func CheckSplit(purchases []Purchase) map[string]Finding {
 	found := map[string]Finding{}
 	for _, p := range purchases {

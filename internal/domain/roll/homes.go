@@ -68,7 +68,7 @@ func (h Homes) Compare() {
 	h.compareShorter(homes)
 }
 
-// rejectDuplicate rejects d as the same home as other, or other if d is stored.
+// rejectDuplicate rejects d's row as a duplicate of other, or other's row if d is stored. It does nothing if their codes are equal.
 func (h Homes) rejectDuplicate(d, other *Home) {
 	if d.Row.IsStored() {
 		d, other = other, d
@@ -78,7 +78,7 @@ func (h Homes) rejectDuplicate(d, other *Home) {
 	}
 }
 
-// mayBeSameHome reports whether two rows could be duplicates: they are not known to be on different floors, and not both stored.
+// mayBeSameHome reports whether two rows could be duplicates: their codes differ, no known floors differ, and one is not stored.
 func mayBeSameHome(a, b *Home) bool {
 	x, known := a.Level()
 	y, also := b.Level()
@@ -106,7 +106,7 @@ func (h Homes) NameBuildings() {
 	}
 }
 
-// compareJoined rejects a home that is listed both by itself and as part of a combined one: 102 beside 101/102.
+// rejectJoinedDuplicates rejects the later of two rows that list the same room, one as part of a combined home: 102 and 101/102.
 func (h Homes) compareJoined() {
 	type part struct {
 		*Home

@@ -18,19 +18,19 @@ type Places struct {
 	Exact bool
 }
 
-// Of returns the home of a row.
+// Of returns the building, stair, floor and room that a row's cells hold.
 func (p Places) Of(row *table.Row) identity.Place {
 	return identity.Place{Building: row.Text(p.Building), Stair: row.Text(p.Stair), Floor: row.Text(p.Floor), Room: row.Text(p.Room)}
 }
 
-// isWholeAddress reports whether a text under another heading is a complete address. Bare numbers, such as 1-1-101, count only in
-// the room column: elsewhere they are codes.
+// isWholeAddress reports whether text, a cell under the heading head, is an address down to the room. Bare numbers, such as
+// 1-1-101, count only in the room column: elsewhere they are codes.
 func isWholeAddress(head, text string) bool {
 	a := identity.ReadAddresses([]string{text})[0]
 	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
 }
 
-// Read completes building, stair, floor and room of each row from its address and its estate.
+// Read fills each row's building, stair, floor and room from its address and estate. It may ask the user and reject rows.
 func (p Places) Read(t *table.Table) {
 	texts := make([]string, len(t.Rows))
 	for i, row := range t.Rows {
@@ -74,8 +74,8 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 	row.Cells[p.Address] = table.Cell{}
 }
 
-// askNumbers asks what the bare numbers of an address mean: 1-101 may be building and room, or stair and room. It reports whether
-// the address can be used.
+// askNumbers asks whether an address's bare numbers are building, stair or floor, and room, and corrects a if it is the floor. It
+// returns false if the user says that they are none of these.
 func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
 	const storey = "floor"
 	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}
@@ -100,7 +100,7 @@ const (
 	no  = "no"
 )
 
-// prefixEstates makes the estate a part of the building's name where a file has several: 甲园1 and 乙园1.
+// prefixEstates prefixes building names with the estate if the file has several (甲园1, 乙园1), and clears the estate cells.
 func (p Places) prefixEstates(t *table.Table) {
 	first, several := "", false
 	for _, row := range t.Rows {

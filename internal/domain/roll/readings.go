@@ -49,7 +49,7 @@ func accessEntry(c record.Case, what string) record.AuditEntry {
 // shownReadings is how many accesses Of returns; the audit log has all.
 const shownReadings = 50
 
-// Of returns the latest accesses to the roll of a case, newest first.
+// Of returns the latest accesses to the roll of the case with this number, newest first and at most shownReadings.
 func (r Readings) Of(ctx context.Context, number string) ([]Reading, error) {
 	page, err := r.AuditLog.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditRoll, Of: number, Limit: shownReadings})
 	list := make([]Reading, len(page.Items))

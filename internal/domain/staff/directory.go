@@ -170,7 +170,7 @@ func mergeByAccount(listed []Listed) (people []*entry) {
 	return people
 }
 
-// findMissingAccounts lists the governed accounts in use whose workplace account does not work any more.
+// findMissingAccounts lists the administrator's enabled users whose workplace account is closed or absent from people.
 func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	closed := map[string]bool{}
 	for _, e := range people {
@@ -266,7 +266,7 @@ func (e *entry) sharesUnitWith(u record.User) bool {
 	})
 }
 
-// useExistingAccount fills the entry from the person's account. Its row names one of the account's units and no post.
+// useExistingAccount sets e's login, name and unit from u. It leaves e out if u is not the administrator's or no unit is known.
 func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
 		e.whyLeftOut = "已经填在一个不归您管的账号上"
@@ -307,7 +307,7 @@ func (d *directory) planNewAccount(e *entry) {
 	}
 }
 
-// importableRows returns the rows of the table. One bad row would stop the import, so those that it would reject are left out with its reason.
+// importableRows returns the people that pass a trial import, at most maxDirectoryRows, and sets whyLeftOut on the others.
 func (d *directory) importableRows(people []*entry) ([]*entry, error) {
 	for {
 		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.whyLeftOut != "" })
@@ -334,7 +334,7 @@ func (d *directory) importableRows(people []*entry) ([]*entry, error) {
 	}
 }
 
-// writeWorkbook returns a staff table, or nil without rows.
+// writeWorkbook returns rows as a staff table in .xlsx, or nil if there are none. withReasons adds a column for whyLeftOut.
 func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, error) {
 	if len(rows) == 0 {
 		return nil, nil

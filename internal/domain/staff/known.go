@@ -26,7 +26,7 @@ type Directory interface {
 	Users(context.Context, record.UserFilter) ([]record.User, error)
 }
 
-// LoadKnown loads the existing units and users for an administrator of an area.
+// LoadKnown loads all units, users, contacts and custom posts, and marks as Own the users within area, a path in the unit tree.
 func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, error) {
 	k := Known{Units: map[string]record.Unit{}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: area, Today: today}
 	units, err := d.Units(ctx)

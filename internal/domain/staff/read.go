@@ -44,8 +44,8 @@ type placedRow struct {
 	unit record.Unit
 }
 
-// Read parses and validates a file. answers resolve the questions of an earlier
-// Report.
+// Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores nothing.
+// answers resolve the questions of an earlier Report.
 func Read(name string, content []byte, answers map[string]string, known Known) (Report, error) {
 	t, err := table.Read(name, content, spec(), answers)
 	if err != nil {
@@ -159,7 +159,7 @@ func splitTerm(row *table.Row) {
 	}
 }
 
-// readTermDay reads the first or the last day of a term. A month stands for its first or its last day.
+// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if it is open or rejected. A month is allowed.
 func (r *reader) readTermDay(row *table.Row, column int) string {
 	if text := row.Cells[column].Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
 		return ""

@@ -18,7 +18,7 @@ var parentLevel = map[procedure.Level]procedure.Level{
 	procedure.District: procedure.City, procedure.Department: procedure.District, procedure.Street: procedure.District, procedure.Community: procedure.Street,
 }
 
-// addUnits adds to the report the new units that the rows fully describe. It adds parents first, so the rows may be in any order.
+// addUnits indexes the known units by name, then adds to the report the new units that the rows fully describe, parents first.
 func (r *reader) addUnits(rows []*table.Row) {
 	for _, u := range r.known.Units {
 		r.indexByName(u)
@@ -45,7 +45,7 @@ func (r *reader) indexByName(u record.Unit) {
 	}
 }
 
-// unitsNamed returns the governed units whose code or name is in a cell.
+// unitsNamed returns the units in the administrator's area whose code, or else whose name, equals the cell's text.
 func (r *reader) unitsNamed(c table.Cell) []record.Unit {
 	if u, there := r.known.Units[codeText(c)]; there && strings.HasPrefix(u.Path, r.known.Area) {
 		return []record.Unit{u}

@@ -18,7 +18,7 @@ const (
 	separate  = "separate"
 )
 
-// askWhichHeading asks which of several headings is a column, and returns the columns of the sheet to read.
+// askWhichHeading asks which of the sheet's columns in cells holds the Spec's column, and returns it, or all if none is chosen.
 func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
@@ -48,7 +48,7 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	return cells
 }
 
-// sample returns the first value below a heading, without the day of birth that an identity number holds.
+// sample returns an excerpt of the first value in the sheet's column at, or "". An identity number's birth date is masked.
 func (b *block) sample(at int) string {
 	for _, l := range b.lines {
 		if c := cellAt(l.cells, at); c.Text != "" && !c.Across && countFilled(l) > 1 {
@@ -58,8 +58,8 @@ func (b *block) sample(at int) string {
 	return ""
 }
 
-// inferFromTitles gives a required Word column the word that the sheet's name or a section's title stands for: 车位, 负面清单. The word
-// applies where the column is absent or empty.
+// inferFromTitles gives each required Word column a default from the sheet's name or a title (车位, 负面清单), for absent or empty
+// cells, and then removes the column from b.missing. It may ask the user about a section title.
 func (f *finder) inferFromTitles(b *block) {
 	for i, c := range f.spec.Columns {
 		if !isRequiredWord(c) {
@@ -84,7 +84,7 @@ func (f *finder) inferFromTitles(b *block) {
 	}
 }
 
-// readSections takes the values of a column from the section titles. It asks about a title that is no word of a Word column.
+// readSections sets each section's value for a Spec column from its title. It asks about a title that a Word column does not allow.
 func (f *finder) readSections(b *block, column int) {
 	c, word := f.spec.Columns[column], b.fixed[column]
 	for _, s := range b.sections {

@@ -49,7 +49,7 @@ func (b *block) head(at int) heading {
 	return nil
 }
 
-// title returns what messages call a column of the sheet.
+// title returns the name of the sheet's column at for messages: its shortened heading, or else its letter.
 func (b *block) title(at int) string {
 	if h := b.head(at); h != nil {
 		return Shorten(strings.Join(strings.Fields(h.String()), " "))
@@ -164,7 +164,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 	return all
 }
 
-// matchColumns assigns the columns of a block by their headings.
+// matchColumns maps a block's columns to the Spec's by heading or content, asks if several fit, and lists the missing and unused.
 func (f *finder) matchColumns(b *block) {
 	best, more := f.names.find(b.heads)
 	f.Corrected = f.Corrected || slices.ContainsFunc(b.heads, func(h heading) bool { return h.key() == reasonHead })
@@ -218,7 +218,7 @@ func (f *finder) tickColumns(heads []heading) map[int]string {
 	return words
 }
 
-// tickedWords returns the words that a record has ticked.
+// tickedWords returns the values of the tick columns (b.ticked) in which r has a mark, joined by 、.
 func (b *block) tickedWords(r record) string {
 	var words []string
 	for at, c := range r.cells {
@@ -249,8 +249,8 @@ func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 	return false
 }
 
-// dropUnusedFallbacks removes the fallback columns that replace no absent column. A file of corrections has them only for the rows that
-// need them.
+// dropUnusedFallbacks deletes from headings the Fallback columns that replace no absent column. A file of corrected rows
+// (f.Corrected) keeps them all, because single rows may need them.
 func (f *finder) dropUnusedFallbacks(headings map[int][]int) {
 	spare := map[int][]int{}
 	for i, cells := range headings {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// copyDittos replaces ditto marks with the value above, once the user confirms it: the rows may have been sorted since. A ditto mark with
-// nothing above it stays and is rejected.
+// copyDittos replaces ditto marks with the value above, unless the user answers no when asked: the rows may have been sorted
+// since. A ditto mark with nothing above it stays, and checkCells rejects it.
 func (t *Table) copyDittos() {
 	for n := 1; n < len(t.Rows); n++ {
 		row, before := t.Rows[n], t.Rows[n-1]
@@ -64,7 +64,7 @@ func (t *Table) tidyCells() {
 	}
 }
 
-// tidyText removes format characters from a cell's text. Except in Prose, it removes line breaks or turns them into entry separators.
+// tidyText removes format characters, and writes a phone's + as 00. Except in Prose, line breaks are removed or become separators.
 func (c Column) tidyText(text string) string {
 	if strings.ContainsFunc(text, isFormatCharacter) {
 		text = strings.TrimFunc(text, func(r rune) bool { return isFormatCharacter(r) || isBlank(r) })
@@ -138,7 +138,7 @@ const maxWords = 20
 // askable matches a text that may be a single word. A cell with two words is ambiguous and is not asked about.
 var askable = regexp.MustCompile(`^[^/／、,，;；0-9]+$`)
 
-// readWords replaces each value of a Word column with its word, and asks once for each value that is none.
+// readWords normalizes the cells of Word columns to their allowed values. It asks about other texts, or rejects their rows.
 func (t *Table) readWords() {
 	for i, c := range t.spec.Columns {
 		if c.Kind != Word {
@@ -183,7 +183,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	return answer
 }
 
-// AskBlank asks once what the empty cells of a Word column mean, and returns the word. While the question is open it returns the first.
+// AskBlank asks once which value the empty cells of a Word column mean, and returns it, or the first allowed value until answered.
 func (t *Table) AskBlank(row *Row, column int) string {
 	c := t.spec.Columns[column]
 	answer, _ := t.Ask(Question{Row: row.Number, Column: c.Head, About: "blank", Choices: c.choices(),
@@ -199,7 +199,7 @@ func (c Column) choices() []Choice {
 	return choices
 }
 
-// checkCells rejects the cells that no importer can use, and normalises the others.
+// checkCells rejects unusable cells and misplaced identity numbers, and normalises the rest. A bad phone is cleared with a note.
 func (t *Table) checkCells() {
 	for _, row := range t.Rows {
 		for i, c := range t.spec.Columns {

@@ -2,8 +2,8 @@ package table
 
 import "slices"
 
-// dropEmptyColumns removes and returns the headings of columns that are entirely empty, as in a template, where
-// another column may replace them.
+// dropEmptyColumns deletes from headings, and returns, the Spec columns that have a substitute (Column.Instead) and no value in b.
+// headings maps each column of the Spec to its columns in the sheet.
 func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]int {
 	taken := map[int][]int{}
 	for i, cells := range headings {
@@ -19,7 +19,7 @@ func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]in
 	return taken
 }
 
-// detectByContent finds, by its content, a column that can replace a missing one but has another heading.
+// detectByContent finds substitutes for missing columns by their values (Column.Detect), reassigns them in headings and adds a note.
 func (f *finder) detectByContent(b *block, headings map[int][]int) {
 	for i, c := range f.spec.Columns {
 		wanted := false

@@ -15,7 +15,7 @@ type Sheet struct {
 
 const numberWidth = 9
 
-// Workbook writes a report as .xlsx, set up for printing under title. Text is escaped with SafeCell.
+// Workbook returns the sheets as .xlsx, set up for printing under title. It escapes their texts in place with SafeCell.
 func Workbook(title string, sheets []Sheet) ([]byte, error) {
 	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapAlignment()}
 	layouts := make([]sheetLayout, len(sheets))

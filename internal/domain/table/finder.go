@@ -66,7 +66,7 @@ func (f *finder) findTable(sheets []sheet) error {
 	return nil
 }
 
-// askAboutColumns puts a question about the columns. No row is read until it is answered, and the answer also holds for the next such file.
+// askAboutColumns asks q, and returns the answer or "". No row is read until q is answered; the answer holds for the next such file.
 func (f *finder) askAboutColumns(q Question) string {
 	q.Keep = true
 	answer, answered := f.Ask(q)
@@ -102,6 +102,7 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 	})
 }
 
+// joinHeadings returns the headings of the given columns of the Spec, separated by 、.
 func (f *finder) joinHeadings(columns []int) string {
 	heads := make([]string, len(columns))
 	for i, c := range columns {

@@ -33,7 +33,8 @@ type place struct {
 	hidden bool // the row is hidden
 }
 
-// put stores a cell. rest is its text without the struck-through part. Two different values for one place are an error.
+// put stores a cell unless it is empty, and sets its Fault and Struck. rest is its text without the struck-through part.
+// put fails beyond the size limits, and if the place already has a different value.
 func (g *grid) put(p place, c Cell, rest string) error {
 	c.Fault = c.Fault || isErrorValue(c.Text)
 	c.Struck = rest != c.Text
@@ -56,6 +57,7 @@ func (g *grid) put(p place, c Cell, rest string) error {
 	return nil
 }
 
+// setCell stores c in the column, and for a struck-through cell also rest, the part of its text that is not struck through.
 func (l *line) setCell(column int, c Cell, rest string) {
 	l.cells[column] = c
 	if c.Struck && rest != "" {

@@ -37,8 +37,8 @@ func (h heading) String() string { return strings.Join(h, " ") }
 // key identifies the heading in questions and answers.
 func (h heading) key() string { return foldHeading(h.String()) }
 
-// headingsOf combines the rows of the headings. A cell that is merged over several columns, or in a file without merged cells one that is
-// followed by empty ones, belongs to each column that has a heading of its own below it.
+// headingsOf returns one heading for each column of the given heading rows. An upper cell that is merged over several columns, or is
+// followed by empty cells, becomes part of each of those columns' headings that has text below it.
 func headingsOf(rows ...[]Cell) []heading {
 	width := 0
 	for _, cells := range rows {
@@ -134,8 +134,8 @@ func (c Column) withoutUnit(heading string) string {
 	return heading
 }
 
-// lookup returns the column that a heading names. Of a heading of several rows, the upper row alone names none: 套内面积 below 面积 is not
-// the area.
+// lookup returns the Spec's column that a heading names, by its last two rows together or by the last alone. An upper row alone
+// names no column: 套内面积 below 面积 is not the area.
 func (n names) lookup(h heading) (name, bool) {
 	if len(h) == 0 {
 		return name{}, false
@@ -155,7 +155,7 @@ func (n names) lookup(h heading) (name, bool) {
 	return found, ok
 }
 
-// lookupNumbered also finds a column of several entries under a heading with a number: 产权人2.
+// lookupNumbered returns the column that a folded heading names. For a Several column the heading may have a number: 产权人2.
 func (n names) lookupNumbered(key string) (name, bool) {
 	if found, ok := n[key]; ok {
 		return found, true
@@ -170,7 +170,7 @@ func (n names) lookupNumbered(key string) (name, bool) {
 	return found, ok && found.several
 }
 
-// find returns for each column of the Spec the headings that name it best, and those with further entries, from left to right.
+// find maps each column of the Spec to indexes in heads: in best those that name it best, in more those of further entries (共有人).
 func (n names) find(heads []heading) (best, more map[int][]int) {
 	best, more = map[int][]int{}, map[int][]int{}
 	ranks := map[int]rank{}

@@ -39,7 +39,7 @@ type htmlReader struct {
 	covered  []int // by column: the last row that a cell above reaches
 	cell     htmlCell
 	ends     []int // the last row of each table
-	frames   bool
+	frames   bool  // the page has a frame element
 }
 
 // readHTML reads the tables of a web page, which many programs export under the name .xls.
@@ -68,6 +68,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	return splitTables(rows, h.ends, spec.knownHeadings()), nil
 }
 
+// read parses the page into h.grid. It refuses a page that ends inside a table, or has an oversized element.
 func (h *htmlReader) read(text string) error {
 	z := html.NewTokenizer(strings.NewReader(text))
 	z.SetMaxBuf(maxElement)
@@ -232,7 +233,7 @@ func (h *htmlReader) endTag(tag string) error {
 	return h.lineBreak(tag)
 }
 
-// endRowSpans keeps the cells of a table from reaching into the next one.
+// endRowSpans cuts the rowspans of the table that has just ended at its last row, so that they do not reach into the next table.
 func (h *htmlReader) endRowSpans() {
 	if slices.ContainsFunc(h.covered, func(last int) bool { return last > h.at.row }) {
 		for i := len(h.grid.merged) - 1; i >= 0 && (len(h.ends) < 2 || h.grid.merged[i].top > h.ends[len(h.ends)-2]); i-- {
@@ -242,7 +243,7 @@ func (h *htmlReader) endRowSpans() {
 	}
 }
 
-// lineBreak ends a line of a cell, or a paragraph outside the cells, if the tag does so.
+// lineBreak handles a block tag: it adds a line break to the open cell, or else stores the paragraph. It ignores other tags.
 func (h *htmlReader) lineBreak(tag string) error {
 	if !slices.Contains(blockTags, tag) {
 		return nil
@@ -280,7 +281,7 @@ func appendCollapsed(to, text []byte) []byte {
 	return to
 }
 
-// appendSpace appends a space or a line break, of which the line break prevails.
+// appendSpace appends space, which is ' ' or '\n'. If to already ends in one of them, only one is kept, and '\n' prevails.
 func appendSpace(to []byte, space byte) []byte {
 	if last := len(to) - 1; last >= 0 && (to[last] == ' ' || to[last] == '\n') {
 		to[last] = min(to[last], space)

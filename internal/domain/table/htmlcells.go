@@ -30,6 +30,7 @@ func (h *htmlReader) endRow() error {
 	return err
 }
 
+// startCell stores the previous cell, opens a td or th in the next free column, and records its spans as a merged range.
 func (h *htmlReader) startCell(t html.Token, look appearance) error {
 	if err := h.endCell(); err != nil {
 		return err

@@ -16,7 +16,7 @@ var moneyHeadingUnits = []string{"单位万元", "单位千元", "单位元", "�
 
 var (
 	headingUnit = regexp.MustCompile(`([万千]元|万|元)$`)
-	// findStatedMoneyUnit is how a title or a footnote gives the unit: 单位：万元, （万元）, 以万元计.
+	// statedUnit matches the unit in a title or a footnote: 单位：万元, （万元）, 以万元计.
 	statedUnit = regexp.MustCompile(`(?:单位均?[:为是]?|\(|以|^)(?:人民币)?([万千]?元)(?:[)计为,;。]|人民币|$|\p{Han})`)
 	bareWan    = regexp.MustCompile(`(单位[:为是]?)万元?`)
 	// bareAmount has no unit of its own.
@@ -25,7 +25,7 @@ var (
 	paddedSum = regexp.MustCompile(`(\.\d\d)0+$`)
 )
 
-// findMoneyUnits sets b.units to the unit, such as 万元, of each Money column: from its heading, or else from titles and footnotes.
+// findMoneyUnits sets b.units to 万 or 千, with a note, for each Money column whose heading, titles or footnotes give that unit.
 func (f *finder) findMoneyUnits(b *block) {
 	b.units = map[int]string{}
 	for i, c := range f.spec.Columns {
@@ -76,7 +76,7 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	return answer
 }
 
-// moneyUnitOf returns the unit of a record's amount: 万, 千 or "". A column that is not read may give it for each row.
+// moneyUnitOf returns the unit of a record's amount: 万, 千, or "" for yuan. A unit in an unused cell of the record overrides b.units.
 func (b *block) moneyUnitOf(r record, column int) string {
 	for _, at := range b.unused {
 		if text := cellAt(r.cells, at).Text; text == "万元" || text == "千元" || text == "元" {
@@ -106,8 +106,8 @@ func convertToYuan(c Cell, unit string) Cell {
 
 func formatYuan(fen int64) string { return fmt.Sprintf("%d.%02d", fen/100, fen%100) }
 
-// Fen reads an amount in yuan as fen. why says in Chinese what is wrong; of a text such as 1.200, whose point may group thousands, it
-// names both readings.
+// Fen parses the cell as an amount in yuan, and returns it in fen. On failure, why gives the reason in Chinese; for an ambiguous
+// text such as 1.200, whose point may group thousands, why names both readings.
 func (c Cell) Fen() (fen int64, why string) {
 	text := c.Text
 	if c.Number || len(rules.YuanReadings(text)) < 2 {

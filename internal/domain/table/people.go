@@ -45,8 +45,8 @@ func (t *Table) readNames() {
 	}
 }
 
-// askBracketed asks what each bracketed remark or footnote mark after a name means, and applies the answer to the row: it may remove
-// the remark, leave the row out or reject it.
+// askBracketed asks what each bracketed remark or footnote mark after a name means, and by the answer removes it, leaves the row out
+// or rejects the row. asked collects the remarks that were asked about; the rows of those beyond maxAsked are rejected.
 func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	cell := &row.Cells[column]
 	if !strings.ContainsAny(cell.Text, "（(【["+footnoteSigns) {
@@ -78,7 +78,8 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	}
 }
 
-// checkName rejects a cell that names nobody, or not everybody, and reports whether it has passed.
+// checkName rejects a name cell that has a placeholder, "and others" (等), or several names where one is allowed, and reports
+// whether the cell has passed. It asks the user in doubtful cases, and adds a note on rare characters.
 func (t *Table) checkName(row *Row, column int) bool {
 	c, text := t.spec.Columns[column], row.Cells[column].Text
 	names, more := identity.ReadNames(text, 0)
@@ -127,8 +128,8 @@ func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 	return answer == "several"
 }
 
-// askUnlikelyNames asks about texts in a column of names that do not read like one: 长期无人. Where many do not, as in a district of names
-// without a Han surname, one question covers them.
+// askUnlikelyNames asks about texts that do not read like names, such as 长期无人, and keeps, leaves out or rejects their rows by the
+// answer. Where there are many, as in a district of names without a Han surname, one question covers them.
 func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 	var texts []string
 	of := map[string][]*Row{}

@@ -104,7 +104,7 @@ type placedCell struct {
 	at int
 }
 
-// ownCells returns the cells in which a line has text of its own: within the block, or in the whole line.
+// ownCells returns a line's non-empty cells, without copies from merged ranges: in the block's columns, or with whole in all.
 func (b *block) ownCells(l line, whole bool) []placedCell {
 	own := make([]placedCell, 0, len(l.cells))
 	for at, c := range l.cells {
@@ -166,7 +166,7 @@ func (f *finder) hasRequiredValues(b *block, l *line) bool {
 	return true
 }
 
-// lineText returns the own texts of a line as one.
+// lineText concatenates the texts of a line's cells, without spaces and without copies from merged ranges.
 func lineText(l line) string {
 	var text strings.Builder
 	for _, c := range l.cells {
@@ -214,7 +214,7 @@ func (f *finder) isSectionTitle(text string) bool {
 	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.isRequiredColumnWord(text)
 }
 
-// isRequiredColumnWord reports whether a title is a word of a required column: 负面清单.
+// isRequiredColumnWord reports whether a title stands for one of the allowed values of a required Word column, such as 负面清单.
 func (f *finder) isRequiredColumnWord(title string) bool {
 	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isRequiredWord(c) && c.Meaning(bareTitle(title)) != "" })
 }
@@ -236,13 +236,14 @@ func (b *block) repeatsHeadings(l line) bool {
 	})
 }
 
+// repeatsLine reports whether one of lines has the same cell texts as l.
 func repeatsLine(lines []line, l line) bool {
 	return slices.ContainsFunc(lines, func(other line) bool {
 		return slices.EqualFunc(other.cells, l.cells, func(a, b Cell) bool { return a.Text == b.Text })
 	})
 }
 
-// countFilled counts the cells in which a line has text of its own.
+// countFilled counts a line's cells that have text, without copies from merged ranges.
 func countFilled(l line) int {
 	n := 0
 	for _, c := range l.cells {

@@ -35,7 +35,8 @@ func (t *Table) rowChoices(kept string) []Choice {
 	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{Value: pointOut, Label: "逐行指出来，改好再导入"})
 }
 
-// applyAnswer applies an answer from rowChoices to a row. f describes the finding that was asked about.
+// applyAnswer leaves the row out (clearing its errors), rejects it with f, or sets an Outcome's cell, as an answer from rowChoices
+// says. f describes what was asked about. A row that is already left out stays unchanged.
 func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	switch n, outcome := strings.CutPrefix(answer, asOutcome); {
 	case row.left != "":
@@ -59,7 +60,7 @@ type remark struct {
 	verdicts map[string]string
 }
 
-// apply applies to a row the user's answer for the text that its record has in this remark.
+// apply reads the remark's text from record r, and applies the user's answer for that text to row, which was made from r.
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	if len(m.verdicts) == 0 {
 		return
@@ -138,7 +139,7 @@ func (f *finder) askAllValues(m *remark, c *contents, absent []int) int {
 	return -1
 }
 
-// choices returns the answers to the question about the values of a column.
+// choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask for each.
 func (c *contents) choices(values []string) []Choice {
 	choices := []Choice{{Value: keep, Label: "没有关系，都列入"}}
 	if len(values) <= 2 {
@@ -161,7 +162,7 @@ func (c *contents) choices(values []string) []Choice {
 	return append(choices, Choice{Value: pointOut, Label: "有关系，逐行指出来，改好再导入"})
 }
 
-// valueOf returns the value whose index an answer ends with, or "" for the empty cells.
+// valueOf returns the entry of c.values that an answer such as "not:2" selects, or "" (the empty cells) if it has no index.
 func (c *contents) valueOf(answer string) string {
 	_, index, _ := strings.Cut(answer, ":")
 	if i, err := strconv.Atoi(index); err == nil {
@@ -231,7 +232,7 @@ func (t *Table) askAnnotations() {
 	}
 }
 
-// annotation returns the remark in a cell that is worth a question, or "".
+// annotation returns the part of a cell's text that is a remark rather than a value, such as 已故 or （已取消）, or "".
 func (c Column) annotation(text string) string {
 	if c.Kind == Word || c.Kind == Name || !strings.ContainsFunc(text, isHan) {
 		return ""

@@ -13,7 +13,7 @@ type richText struct {
 	struck string // left in a cell whose font is struck
 }
 
-// rest returns what is not struck through in a cell of the style.
+// rest returns the part of the text that is not struck through when it stands in a cell of style s.
 func (t richText) rest(s style) string {
 	if s.struck {
 		return t.struck
@@ -69,7 +69,7 @@ func (r *runReader) takeText() richText {
 	return text
 }
 
-// isSwitchedOn reads a property such as <strike/>, which holds unless its value says otherwise.
+// isSwitchedOn reports whether a boolean element such as <strike/> is on: its val attribute is absent or true.
 func isSwitchedOn(t xml.StartElement) bool {
 	value := attribute(t, "val")
 	return value == "" || isTrue(value)

@@ -15,13 +15,13 @@ type Row struct {
 	stored     string // see NewStoredRow
 	cellErrors []cellError
 	left       string // why it is left out
-	merged     bool   // into another row
+	merged     bool   // the row was merged into another
 }
 
 // cellError is a reason for which a row is rejected.
 type cellError struct {
-	column     int    // of the Spec; -1: another column of the file
-	head       string // of that other column
+	column     int    // the index in Spec.Columns; -1: another column of the file
+	head       string // the heading, if column is -1
 	value, why string
 	unusable   bool // nothing can be read from the cell
 }
@@ -33,7 +33,7 @@ func NewStoredRow(label string) *Row { return &Row{stored: label} }
 // IsStored reports whether the row was made by NewStoredRow.
 func (r *Row) IsStored() bool { return r.stored != "" }
 
-// At returns the position of the row in Chinese.
+// At returns the row's position for messages, such as 第 3 行, or the label of a row from NewStoredRow.
 func (r *Row) At() string {
 	if r.IsStored() {
 		return r.stored
@@ -93,7 +93,7 @@ func (r *Row) LeaveOut(format string, args ...any) {
 	}
 }
 
-// Good reports whether the row is neither rejected nor left out.
+// Good reports whether the row is to be imported: it is not rejected, left out or merged into another row.
 func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && !r.merged }
 
 // Continues reports whether a row has no value of its own in any Shared column, and so continues the one above.
@@ -156,8 +156,8 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 
 const entrySeparator = "；"
 
-// Split adds a second row for each row of which derive makes one, such as for the parking space that stands beside a home. derive gets a
-// row and its copy, and reports whether the copy is to be kept.
+// Split calls derive with each row in t.Rows and a copy of it to edit, and inserts the copy after the row if derive returns true.
+// For example, a row that lists a home and a parking space becomes two rows.
 func (t *Table) Split(derive func(row, second *Row) bool) {
 	all := make([]*Row, 0, len(t.all))
 	for _, row := range t.all {
@@ -182,6 +182,7 @@ func (t *Table) joinReasons(row *Row) string {
 	return strings.Join(texts, "；")
 }
 
+// headOf returns the heading of the column that an error concerns.
 func (t *Table) headOf(f cellError) string {
 	if f.column < 0 {
 		return f.head

@@ -98,7 +98,8 @@ func (f *finder) noteLayout(b *block) {
 // noFurtherEntry is what a column of further entries says where there is none.
 var noFurtherEntry = regexp.MustCompile(`^(单独所有|否|无共有人)$`)
 
-// recordCells returns a record's cells for the columns of the Spec, with or without the text that is struck through.
+// recordCells returns one cell for each column of the Spec from a record. It appends further entries, fills in implied values and
+// converts money to yuan. With erase it omits struck-through text.
 func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 	cells := make([]Cell, len(f.spec.Columns))
 	for i := range cells {
@@ -172,7 +173,7 @@ func (b *block) hasStruckText(r record) bool {
 	return false
 }
 
-// askStruck asks once for a sheet whether struck-through text counts, and reports whether it is to be erased.
+// askStruck asks whether a block's struck-through text counts, if it has any, and returns true (erase) unless the user keeps it.
 func (f *finder) askStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
@@ -191,8 +192,8 @@ func (f *finder) askStruck(b *block) bool {
 	return answer != keep
 }
 
-// eraseStruckText replaces the cells of a row with those without the struck-through text, and leaves the row out if its subject is gone. A home
-// that keeps its cells but has lost its only owner stays, so that the importer points it out. continued: the next row continues this one.
+// eraseStruckText sets the row's cells to erased (those without struck-through text), or leaves the row out if its subject is gone.
+// A row that still has Shared values, such as a home without its owner, stays unless continued says that the next row continues it.
 func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
 	gone := erased[subject].Text == "" && row.Cells[subject].Text != "" || !slices.ContainsFunc(erased, hasOwnValue)

@@ -100,11 +100,12 @@ type Limits struct {
 	Columns  int
 }
 
+// refuse returns the Invalid error that refuses the whole file. Its code is s.Code, a dot and code.
 func (s Spec) refuse(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, s.Code+"."+code, format, args...)
 }
 
-// Synonyms returns a Column.Means for words, each with its other spellings separated by spaces.
+// Synonyms returns a Column.Means function. words maps each canonical word to its other spellings, separated by spaces.
 func Synonyms(words map[string]string) func(string) string {
 	means := map[string]string{}
 	for word, others := range words {
@@ -133,7 +134,7 @@ const (
 	noMarks  = "否 不是 N NO FALSE 0 × ✗ ✘ X"
 )
 
-// Meaning returns the word of the column that a whole text stands for, or "".
+// Meaning returns the canonical value (from Words or Means) that a cell's text stands for, or "" if there is none.
 func (c Column) Meaning(text string) string {
 	if slices.Contains(c.Words, text) && c.Kind == Word {
 		return text

@@ -102,6 +102,7 @@ func limitQuestions(all []Question) []Question {
 	return all[:min(len(all), MaxReported)]
 }
 
+// preview returns the rows as a report displays them, without the columns that are empty in all of them.
 func (t *Table) preview(rows []*Row) Preview {
 	p := Preview{Heads: []string{}, Rows: make([]PreviewRow, len(rows))}
 	for n, row := range rows {
@@ -123,7 +124,7 @@ func anyFilled(rows []*Row, column int) bool {
 	return slices.ContainsFunc(rows, func(r *Row) bool { return r.Cells[column].Text != "" })
 }
 
-// display returns a cell as a report shows it.
+// display returns a cell's text for the preview: shortened to one line, or masked if it holds identity numbers.
 func (c Column) display(cell Cell) string {
 	if c.Kind != Document {
 		return Shorten(strings.Join(strings.Fields(cell.Text), " "))
@@ -141,8 +142,8 @@ const reasonHead = "不能导入的原因"
 
 const maxCorrections = 5000
 
-// OfferCorrections adds the file of corrections, if rows are rejected and no question is open. It has the columns of the template and the
-// values as they were understood, so that it can be imported without the titles, sheets and answers of the original.
+// OfferCorrections sets s.Corrections to an .xlsx file to correct and import, if rows are rejected and no question is open. It has
+// the parsed values of the rejected rows and, unless Spec.Partial, of the good ones, at most maxCorrections, in the template's columns.
 func (s *Summary) OfferCorrections() (err error) {
 	if s.BadRows == 0 || CountUnanswered(s.Questions) > 0 {
 		return nil

@@ -72,8 +72,8 @@ func Read(name string, content []byte, spec Spec, answers map[string]string) (*T
 	return t, nil
 }
 
-// CheckTypedRow checks a row that was typed into a form by the rules of an import. It has one text for each column of the Spec. Nothing is
-// asked: the person who types a row has the document in hand.
+// CheckTypedRow checks a row from a form by the rules of an import, and returns a Table of that row with its errors. texts has one
+// entry for each column of the Spec. Nothing is asked: the person who types a row has the document in hand.
 func CheckTypedRow(spec Spec, texts []string) *Table {
 	row := &Row{Number: 1, Cells: make([]Cell, len(spec.Columns))}
 	for column, text := range texts {
@@ -102,7 +102,7 @@ func (t *Table) cleanAndCheckRows() {
 
 const maxNotes = 200
 
-// Note adds a note on a row, or on a whole sheet (row 0) or file.
+// Note adds a note on a row, a sheet (row 0) or the file (also sheet ""). It drops duplicates and notes beyond maxNotes.
 func (t *Table) Note(sheet string, row int, format string, args ...any) {
 	if len(t.Notes) >= maxNotes {
 		return

@@ -71,8 +71,8 @@ func (s Spec) errUnknownEncoding() error {
 
 var charsetDeclaration = regexp.MustCompile(`(?:charset|encoding)\s*=\s*["']?([\w-]+)`)
 
-// decodeMarkup returns HTML or XML in UTF-8. Exports often declare the wrong encoding, so the declaration counts only where the
-// content does not decide, and for Big5, which passes for GB18030.
+// decodeMarkup converts HTML or XML to UTF-8, and reports whether it could. Exports often declare the wrong encoding, so the
+// declaration counts only if Decode fails, or for Big5, which Decode takes for GB18030.
 func decodeMarkup(content []byte) (string, bool) {
 	text, ok := Decode(content)
 	m := charsetDeclaration.FindStringSubmatch(asciiHead(content))
@@ -150,7 +150,7 @@ func isMostlyUTF8(content []byte) bool {
 
 var separators = []rune{',', ';', '\t', '，', '|'}
 
-// cutSeparatorLine reads the line sep=; with which some programs tell Excel the separator.
+// cutSeparatorLine returns the separator that a first line such as sep=; declares and the text after that line, or false.
 func cutSeparatorLine(text string) (mark rune, rest string, ok bool) {
 	first, rest, _ := strings.Cut(text, "\n")
 	first = strings.TrimRight(first, "\r")
@@ -197,8 +197,8 @@ type csvScanner struct {
 	fields []string // of the last line
 }
 
-// next returns the fields of the next line that is not empty, with its number. After a quote without its pair broken is set.
-// It stops after one field more than maxFields. The fields are valid until the next call.
+// next returns the fields and number of the next non-empty line, or false at the end. An unpaired quote sets r.broken.
+// It returns at most maxFields+1 fields, which are valid until the next call.
 func (r *csvScanner) next() (fields []string, row int, ok bool) {
 	for strings.HasPrefix(r.text, "\n") || strings.HasPrefix(r.text, "\r") {
 		r.endLine()

@@ -20,11 +20,12 @@ type contents struct {
 	values     []string // distinct, in the order of the file
 	count      map[string]int
 	blank      int
-	runs       int // of rows with the same value
+	runs       int // the number of runs of consecutive rows with the same value
 	last       string
 	kind       Kind // Document, Day, Amount or Text
 }
 
+// add counts one cell's text in the column's blanks, distinct values and runs.
 func (c *contents) add(text string) {
 	if text == "" {
 		c.blank++
@@ -39,7 +40,7 @@ func (c *contents) add(text string) {
 	}
 }
 
-// isMostly reports whether more than half of the first values satisfy is.
+// isMostly reports whether the function is returns true for more than half of the first 50 distinct values.
 func (c *contents) isMostly(is func(string) bool) bool {
 	looked, yes := c.values[:min(len(c.values), 50)], 0
 	for _, v := range looked {
@@ -86,7 +87,7 @@ func columnText(at int) func(*block, record) string {
 	}
 }
 
-// collectContents counts and classifies the values that text reads from all records of the blocks.
+// collectContents counts and classifies what text reads from the blocks' records. title is the heading to show, key its folded form.
 func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
 	c := &contents{key: key, title: title, count: map[string]int{}}
 	for _, b := range blocks {
@@ -123,7 +124,7 @@ func (f *finder) askUnused(all []*block) {
 	f.askTitles(all)
 }
 
-// askTitles asks about the titles of sections and the names of sheets that may set rows apart.
+// askTitles asks what to do with the rows under each section title, sheet name or sheet title that may mean that they do not count.
 func (f *finder) askTitles(all []*block) {
 	unknown := func(title string) bool {
 		title = bareTitle(title)
@@ -152,8 +153,8 @@ func (f *finder) askTitles(all []*block) {
 	})
 }
 
-// askRemarks asks what to do with the rows under each wanted text outside the columns, such as a section title or a sheet's name. It
-// adds the answers to the blocks' remarks.
+// askRemarks reads a value such as the section title from each record with text, asks what to do with the rows of each wanted value,
+// and adds the answers to the blocks' remarks. title is what the questions call such a value.
 func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool, text func(*block, record) string) {
 	m := remark{title: title, text: text, verdicts: map[string]string{}}
 	f.askEachValue(&m, collectContents(all, title, title, text), wanted)
@@ -203,7 +204,7 @@ func (f *finder) askColumn(blocks []*block, at int) {
 	}
 }
 
-// absentTexts returns the columns of free text that a block lacks. Any unused column of text may be one of them.
+// absentTexts returns the Spec's Label and Prose columns, other than Extra ones, that a block lacks.
 func (f *finder) absentTexts(b *block) (columns []int) {
 	for i, c := range f.spec.Columns {
 		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.hasColumn(i) {
@@ -231,7 +232,8 @@ func (f *finder) takeColumn(blocks []*block, column, at int) {
 	}
 }
 
-// candidateColumns returns the columns of the Spec that an unused column may be, by its heading or by its contents.
+// candidateColumns returns the columns of the Spec that the unused column at, with contents c, may be. harmless means that its
+// heading is known to be irrelevant (such as 性别), so that fitting contents alone do not make a candidate.
 func (f *finder) candidateColumns(b *block, at int, c *contents, harmless bool) (columns []int) {
 	for i, column := range f.spec.Columns {
 		if column.Required && b.columns[i] != nil && c.kind == Amount && !harmless && column.Kind == Money && strings.Contains(c.key, column.Head) {
@@ -271,8 +273,8 @@ func (f *finder) candidateColumns(b *block, at int, c *contents, harmless bool) 
 	return columns
 }
 
-// mayBeEstate reports whether an unused column may name the housing estate (小区): its values look like estate names, or they come in
-// runs and distinguish two records with the same address.
+// mayBeEstate reports whether an unused column may name the housing estate (小区): its values look like estate names, or come in runs
+// and distinguish two records with the same address. With harmless (see candidateColumns), only a placeHeading may, and only by runs.
 func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool {
 	switch {
 	case c.blank > 0 || len(c.values) < 2 || flagHeading.MatchString(c.key) || harmless && !placeHeading.MatchString(c.key):

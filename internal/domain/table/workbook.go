@@ -134,7 +134,7 @@ type countingReader struct {
 	book *workbook
 }
 
-// Read reads on, and fails with errSize once the workbook has unpacked more than its limit.
+// Read reads from m.from, adds the bytes to the workbook's unpacked total, and fails with errSize once that exceeds the limit.
 func (m *countingReader) Read(p []byte) (int, error) {
 	n, err := m.from.Read(p)
 	m.book.unpacked += int64(n)
@@ -147,7 +147,7 @@ func (m *countingReader) Read(p []byte) (int, error) {
 // entry is a visible sheet with the id of its relationship.
 type entry struct{ name, id string }
 
-// listSheets lists the visible sheets, and notes the hidden ones.
+// listSheets reads the workbook part name, sets b.from1904, and returns the visible sheets (none is an error) and notes on the others.
 func (b *workbook) listSheets(name string) (visible []entry, hidden []Note, err error) {
 	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
@@ -176,7 +176,7 @@ func (b *workbook) listSheets(name string) (visible []entry, hidden []Note, err 
 // relationship links a part to another.
 type relationship struct{ id, kind, target string }
 
-// relationships lists the links of a part, or for "" those of the archive. There need not be any.
+// relationships returns the entries of the .rels file of the part source (of the archive for ""), or nil if there is no such file.
 func (b *workbook) relationships(source string) (all []relationship, err error) {
 	folder, file := path.Split(source)
 	name := folder + "_rels/" + file + ".rels"
@@ -195,7 +195,7 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	return all, err
 }
 
-// findPart returns the name of the part of a kind: the one that is linked, or else the one with the usual name, or "".
+// findPart returns the name of the archive's file that related lists for kind, or else usual if that file exists, or else "".
 func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	for _, r := range related {
 		if r.kind == kind && b.parts[r.target] != nil {

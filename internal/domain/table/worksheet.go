@@ -25,7 +25,8 @@ type cellNumbers struct {
 	least, most, last int
 }
 
-// column returns the column of the cell n, which follows the column before. A gap in the numbers is an empty cell.
+// column records n, the number that names a cell, and returns that cell's column. before is the previous cell's column, or -1 at
+// the start of a row. A gap in the numbers leaves empty cells.
 func (c *cellNumbers) column(n, before int) int {
 	column := 0
 	switch {
@@ -116,7 +117,7 @@ func (s *sheetReader) startElement(open []string, t xml.StartElement) error {
 	return nil
 }
 
-// moveTo goes to the cell of a name. A cell without a name follows the one before it.
+// moveTo sets s.at from a cell's reference: B3, B or a mere number. An empty reference means the next column.
 func (s *sheetReader) moveTo(name string) error {
 	if name == "" {
 		s.at.column++

@@ -29,7 +29,7 @@ type columnLayout struct {
 	choices   []string        // of a drop-down list; empty: none
 }
 
-// writeXLSX is the one writer of .xlsx files. A string becomes a text cell, never a formula or a date.
+// writeXLSX returns an .xlsx file of the sheets; all exports use it. A string becomes a text cell, never a formula or a date.
 func writeXLSX(sheets []sheetLayout) (content []byte, err error) {
 	book := excelize.NewFile()
 	defer func() {

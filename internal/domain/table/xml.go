@@ -23,7 +23,7 @@ const (
 // visitor gets each token of an XML document with the names of the open elements.
 type visitor func(open []string, token xml.Token) error
 
-// walkXML parses a document to its end. Of alternative content (ECMA-376 part 3) it visits the fallback, as if it stood there alone.
+// walkXML calls visit for each start tag, end tag and text. Of AlternateContent (ECMA-376 part 3) it visits only the Fallback's content.
 func walkXML(decoder *xml.Decoder, visit visitor) error {
 	var open []string
 	depth, choice := 0, 0 // choice is the depth of the alternative that is being skipped
@@ -68,6 +68,7 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 	}
 }
 
+// isFallbackWrapper reports whether an element is AlternateContent or Fallback, whose tags walkXML skips.
 func isAlternativeWrapper(name xml.Name) bool {
 	return name.Local == "AlternateContent" || name.Local == "Fallback"
 }

@@ -21,7 +21,7 @@ type xmlSpreadsheet struct {
 	name    string
 	hidden  bool
 	grid    grid
-	columns []string // ids of their styles
+	columns []string // the style id of each column
 
 	at          place
 	rowStyle    string
@@ -120,6 +120,7 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 	return x.grid.merge(mergedRange{top: x.at.row, left: x.at.column, bottom: x.at.row + down, right: x.at.column + x.skip.columns})
 }
 
+// addText appends character data to the current cell, or reads from it whether the sheet is hidden.
 func (x *xmlSpreadsheet) addText(open []string, text []byte) {
 	switch {
 	case isWithin(open, "WorksheetOptions", "Visible"):
@@ -133,6 +134,7 @@ func (x *xmlSpreadsheet) addText(open []string, text []byte) {
 	}
 }
 
+// endElement stores the cell or the sheet that has ended. A hidden sheet is dropped with a note.
 func (x *xmlSpreadsheet) endElement(open []string) error {
 	switch {
 	case isWithin(open, "Table", "Row", "Cell"):

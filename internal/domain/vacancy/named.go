@@ -16,7 +16,7 @@ func (r *Roster) Successor(code string) record.Unit {
 	return u
 }
 
-// namedUnits returns the units in use that a seat names.
+// namedUnits returns the active units that a seat lists by code, with each merged unit replaced by its successor.
 func (r *Roster) namedUnits(s procedure.Seat) []record.Unit {
 	return r.filterUnits(func(u record.Unit) bool {
 		return slices.ContainsFunc(s.Units.Codes(), func(code string) bool { return r.Successor(code).Code == u.Code })
@@ -53,7 +53,7 @@ func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int
 	return slices.Max(each), slices.Min(each)
 }
 
-// title returns today's title of a post.
+// title returns a role's title. For a district's own role it is taken from a post that is held today, if there is one.
 func (r *Roster) title(role procedure.Role) string {
 	if i := slices.IndexFunc(r.posts, func(p record.Post) bool { return p.Role == role }); i >= 0 && role.Own() {
 		return r.posts[i].Title()

@@ -21,7 +21,7 @@ type PostNeed struct {
 	Vacant   []VacantUnits  `json:"vacant" doc:"by parent unit; empty if it is filled, or if no unit has it"`
 }
 
-// Missing reports whether somebody should be appointed now.
+// Missing reports whether the post is vacant and is not one that is appointed later, while a case runs.
 func (n PostNeed) Missing() bool { return !n.Filled && !n.Later }
 
 // VacantUnits are the units below one parent in which a post is vacant.
@@ -115,8 +115,8 @@ func (r *Roster) AllNeeds(catalog []procedure.Procedure) []PostNeed {
 	return r.describeNeeds(list)
 }
 
-// FilingWarnings returns a warning for each vacant post at which a case would stop. The case is filed in a unit, and concerns that unit and those
-// that its form names.
+// FilingWarnings returns a warning for each vacant post at which a case of p, filed in unit, would stop; a post that is appointed later
+// gets only a remark. Any string in form that is a unit's code counts as a unit that the case concerns.
 func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage) procedure.Findings {
 	named := map[string]bool{}
 	var value any
@@ -189,7 +189,7 @@ func (r *Roster) describeNeeds(list demands) []PostNeed {
 	return needs
 }
 
-// vacancySentence says where a post is vacant. It names at most three units.
+// vacancySentence says in Chinese where a post is vacant (naming at most three units), or that it is filled. in are the units that need it.
 func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	kind := "单位"
 	if level := n.Role.Level(); level != procedure.Department {

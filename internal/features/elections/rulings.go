@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
+// newPostponementActivities returns the activities of a postponement, which move election days by amending the elections.
 func newPostponementActivities(d Deps) *postponement.Activities {
 	return &postponement.Activities{
 		Filed: d.Filed.Filed,

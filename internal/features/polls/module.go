@@ -98,7 +98,7 @@ func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
 	return s.OfRoll(ctx, number, "")
 }
 
-// OfRoll returns the secret of the voting codes for the poll's roll with a fingerprint.
+// OfRoll returns the secret from which voting codes are derived for the roll version that has the given fingerprint.
 func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot.Secret, error) {
 	secret, err := s.store.CaseKey(ctx, number, fingerprint)
 	return ballot.Secret(secret), err

@@ -61,7 +61,7 @@ func newFolderSender(folder string) func(context.Context, string, ballot.Checkpo
 	}
 }
 
-// newChannelSender returns a function that sends a checkpoint as a message whose text starts with before.
+// newChannelSender returns a function that sends a checkpoint through by to the recipient to, with the text before as a preamble.
 func newChannelSender(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(ctx context.Context, number string, c ballot.Checkpoint) error {
 		return by.Send(ctx, []notify.Parcel{{

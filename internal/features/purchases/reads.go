@@ -21,7 +21,7 @@ type Reads struct {
 	offers bidding.Safe
 }
 
-// Books returns the contract ledger for a reader that runs no modules.
+// Books returns read access to the contracts' books, for callers that have only a store reader and have not built the module.
 func Books(core *stores.Reader) purchasing.Books {
 	return Reads{Reader: purchasestore.NewReader(core.Reader), core: core}
 }
@@ -43,7 +43,7 @@ func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.Con
 	return book.ForCase(), nil
 }
 
-// WithContracts returns a unit's purchases from cases together with those that only its contract ledger has.
+// WithContracts returns the purchases in cases, plus the unit's purchases that are recorded only in the contract ledger.
 func (r Reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
 	return contracts.Purchases(ctx, r, unit, "", cases)
 }
@@ -82,7 +82,7 @@ func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tend
 	return list, sealed, err
 }
 
-// UnregisteredLetters returns the suppliers' letters about a purchase whose own case has not started.
+// UnregisteredLetters returns those suppliers' letters about a purchase that have not yet been filed as cases of their own.
 func (r Reads) UnregisteredLetters(ctx context.Context, number string) (list []purchasing.Letter, err error) {
 	letters, err := r.Letters(ctx, number)
 	for _, l := range letters {

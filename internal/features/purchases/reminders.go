@@ -45,8 +45,8 @@ func loadReminderDays(ctx context.Context, r districtRules) (map[string]int, err
 	return leads, err
 }
 
-// remindContracts notifies the buying street of what is soon due: a payment, the return of a deposit, a milestone. A message's source
-// names the contract and the day, so the outbox drops repeats.
+// remindContracts notifies the buying street of each payment, deposit refund and milestone that is due soon or overdue. A
+// message's source names the contract and the due day, so the outbox drops repeats.
 func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
 	leads, err := loadReminderDays(ctx, districts)
 	if err != nil {

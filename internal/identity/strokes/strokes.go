@@ -36,7 +36,7 @@ var ranks = sync.OnceValue(func() map[rune]int {
 	return all
 })
 
-// key returns the ranks of a name's characters. A name of two characters gets a 0 after the first.
+// key returns a name's sort key: the stroke-order ranks of its characters. A 0 after the surname puts two-character names first.
 func key(name string) []int {
 	var k []int
 	for _, r := range identity.BareName(name) {
@@ -48,7 +48,7 @@ func key(name string) []int {
 	return k
 }
 
-// Compare orders two names. Spaces and punctuation are ignored; a remark in brackets, as in 王芳（00012）, only orders namesakes.
+// Compare compares two names in stroke order. Spaces, punctuation and a remark in brackets, as in 王芳（00012）, only break ties.
 func Compare(a, b string) int {
 	return cmp.Or(slices.Compare(key(a), key(b)), strings.Compare(a, b))
 }

@@ -99,8 +99,8 @@ func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 	})
 }
 
-// Write creates the backup file to, with the members that fill adds, readable only by its owner. It refuses to overwrite a
-// file. The file gets its name only after it has been read back and verified.
+// Write creates the backup file to, readable only by its owner, with the members that fill adds. A passphrase encrypts it. Write
+// refuses an existing file, and a .age name without a passphrase. The file gets its name only after it was read back and verified.
 func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error) (*Manifest, error) {
 	if err := requireAbsent(to); err != nil {
 		return nil, err

@@ -76,7 +76,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	return e, rows.Err()
 }
 
-// ReadHistory reads the whole history of a running workflow, calls each with every event, and returns the workflow's input.
+// ReadHistory calls each with every event of a running workflow, and returns its input, or ErrNotRunning or ErrDamaged.
 func (e *Engine) ReadHistory(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
 	r, running := e.running[workflow]
 	if !running {
@@ -119,8 +119,8 @@ type history struct {
 	each   func(*historypb.HistoryEvent)
 }
 
-// readBranch reads a branch up to the event before end. Like the server (filterHistoryNodes) it skips what failed transactions have
-// left: a node with an earlier transaction than the last. Transaction ids are stored negated.
+// readBranch calls h.each with a history branch's events before the id end, and returns ErrDamaged if one is missing. Like the
+// server (filterHistoryNodes) it skips nodes left by failed transactions, whose ids are older. Those ids are stored negated.
 func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) error {
 	tree, err := uuid.ParseBytes(h.tree)
 	branch, err2 := uuid.ParseBytes(branchID)

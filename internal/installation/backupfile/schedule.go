@@ -74,7 +74,7 @@ type datedFile struct {
 	at   time.Time
 }
 
-// listBackups returns the good or the unchecked backups, oldest first. It ignores those that a wrong clock has dated after now.
+// listBackups returns the backups that passed their check, or with unchecked the others, oldest first. It omits those after now.
 func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) {
 	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
 	for _, e := range entries {
@@ -87,7 +87,7 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) 
 	return all
 }
 
-// prune deletes all but the newest keep of the good backups, or of the unchecked ones.
+// prune deletes the backups that listBackups returns for unchecked and now, except for the newest keep.
 func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
 	var errs []error
 	all := s.listBackups(unchecked, now)

@@ -59,7 +59,7 @@ func removeAbandoned(dir string) {
 	}
 }
 
-// Remove removes the folder, unless it was renamed.
+// Remove deletes the scratch folder with its contents, unless it was renamed, and releases its lock. It ignores errors.
 func (s *Scratch) Remove() {
 	_ = os.RemoveAll(s.Dir) // the next backup tries again
 	_ = s.lock.Close()

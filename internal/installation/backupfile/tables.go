@@ -32,7 +32,7 @@ func (m *Manifest) FillFromDatabase(ctx context.Context, record Tables) (err err
 		func(name, fingerprint string) { m.Keys[name] = fingerprint })
 }
 
-// OpenCases returns the numbers of the open cases of a record.
+// OpenCases returns the case numbers of the open cases in the program's database, sorted.
 func OpenCases(ctx context.Context, record Tables) (numbers []string, _ error) {
 	err := eachPair(ctx, record, "SELECT number, '' FROM cases WHERE open ORDER BY number", func(number, _ string) { numbers = append(numbers, number) })
 	return numbers, err

@@ -46,7 +46,7 @@ const (
 
 const sampleSize = 20
 
-// Relate returns the relation of an engine to a database, from a sample of their cases.
+// Relate compares a sample of the engine's cases with the database's, and returns Own, Foreign, Empty or Unused.
 func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation, error) {
 	recorded, err := s.LastChanged(ctx, sampleSize)
 	if err != nil {
@@ -102,7 +102,7 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.In
 	return id, refuseEngine(ctx, cfg, s, id, r)
 }
 
-// refuseEngine returns the Refusal of the engine id. It replaces r if the settings show an unfinished move or recovery.
+// refuseEngine returns the Refusal of engine id for r. Unless r is Foreign, an unfinished move or recovery is the reason given.
 func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id string, r Relation) error {
 	kept, _, err := s.Setting(ctx, EngineSetting)
 	if err != nil {
@@ -161,7 +161,7 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 	return fmt.Errorf("%s（%w）", text, ErrWrongEngine)
 }
 
-// RequireNamespace returns an error if the engine lacks the namespace of the cases. It leaves other errors to the next call.
+// RequireNamespace returns an error if the engine says that it lacks the namespace. It ignores all other failures of the request.
 func RequireNamespace(ctx context.Context, c client.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()

@@ -53,7 +53,7 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 	return time.Duration(hours) * time.Hour, nil
 }
 
-// CheckPassphrase refuses a passphrase that is too short.
+// CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one, which means no encryption.
 func (b BackupSettings) CheckPassphrase() error {
 	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < minPassphraseLength {
 		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", minPassphraseLength)
@@ -67,7 +67,7 @@ func (b BackupSettings) check() error {
 	return errors.Join(schedule, age, b.CheckPassphrase())
 }
 
-// normalizeSetting returns a setting without full-width characters and outer spaces, or its default.
+// normalizeSetting converts full-width characters in text to half-width and trims it. It returns otherwise if nothing is left.
 func normalizeSetting(text, otherwise string) string {
 	return cmp.Or(strings.TrimSpace(width.Narrow.String(text)), otherwise)
 }

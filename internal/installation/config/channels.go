@@ -58,7 +58,7 @@ func (c Config) FileSMS() notify.Sender {
 	return nil
 }
 
-// newSMSSender returns the channel of reminders and of messages to residents, or nil: the provider if there is one, or else the local gateway.
+// newSMSSender returns the sender of text messages: the cloud provider if one is configured, and otherwise FileSMS, which may be nil.
 func (c Config) newSMSSender() (notify.Sender, error) {
 	if c.SMS.Provider == "" && c.SMS.Account == "" {
 		return c.FileSMS(), nil
@@ -70,6 +70,7 @@ func (c Config) newSMSSender() (notify.Sender, error) {
 	return cloud, nil
 }
 
+// checkWorkplace validates the settings of the workplace app (企业微信 or 钉钉), which also requires a public URL.
 func (c Config) checkWorkplace() error {
 	err := c.Workplace.Check()
 	if c.Workplace.On() && c.PublicURL == "" {

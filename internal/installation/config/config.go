@@ -283,7 +283,7 @@ func (c Config) CheckpointDirs() []string {
 	return folders
 }
 
-// Periods returns the retention periods of rolls and private form fields. The minimums are the product's: they catch 6 meant as years.
+// Periods validates and returns the retention days of rolls and private form fields. Its minimums catch years entered as days.
 func (c Config) Periods() (personal.Periods, error) {
 	var errs []error
 	read := func(name, text string, least int) int {

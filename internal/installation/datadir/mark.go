@@ -29,10 +29,10 @@ type Mark struct {
 // WayBack is the format of the instructions for undoing a move. Its argument is the path of the mark.
 const WayBack = "要退回单机：先停下集群的全部 server 和 worker，再删除 %s。搬迁以后在集群上办的事不会回来"
 
-// MarkPath returns the path of a folder's mark.
+// MarkPath returns the path of the file that marks the data folder dir as moved to a cluster.
 func MarkPath(dir string) string { return filepath.Join(dir, markFile) }
 
-// ReadMark reads a folder's mark. It returns the zero value for a folder that has none.
+// ReadMark reads the file that marks dir as moved to a cluster. It returns the zero Mark if there is no such file.
 func ReadMark(dir string) (m Mark, _ error) {
 	text, err := os.ReadFile(MarkPath(dir))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -47,7 +47,7 @@ func ReadMark(dir string) (m Mark, _ error) {
 	return m, nil
 }
 
-// Write replaces the mark atomically. Everybody who can enter the folder may read it: the move may be run by root.
+// Write atomically stores m in dir, with the standard Note. The file is readable by all, because root may run the move.
 func (m Mark) Write(dir string) error {
 	m.Note = "这个目录的数据已经搬到集群，程序不再使用它。" + fmt.Sprintf(WayBack, "这个文件")
 	text, err := json.MarshalIndent(m, "", "  ")

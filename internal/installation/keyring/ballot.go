@@ -46,8 +46,8 @@ func errNoBallotKey(file string) error {
 		"请从备份恢复这个文件再启动；确实丢了的，见命令 key give-up ballot（ballot.key_missing）", file)
 }
 
-// OpenRing returns the installation's key ring, from the setting or from the key file, which it creates on first use. It requires every
-// key that a program has started with and that was neither given up nor retired, and stores the fingerprint of a new one.
+// OpenRing returns the ballot key ring from GONGZHI_BALLOT_KEY or else the key file, which it creates on first use. It fails if a
+// key is missing that was used and neither given up nor retired. It stores the fingerprint of a new first key.
 func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err == nil && keys == nil {
@@ -63,7 +63,7 @@ func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error)
 	return BuildRing(keys, publics, kept), err
 }
 
-// checkOverriddenFile refuses a setting that lacks a required key which is in the key file. Such a key is not lost.
+// checkOverriddenFile returns an error if GONGZHI_BALLOT_KEY lacks a required key that is in the key file, which it overrides.
 func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 	if k.BallotKey == "" {
 		return nil
@@ -84,8 +84,8 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 		"请去掉这项设置；要更换密钥的，把文件的内容写在新密钥的逗号后面（ballot.key_wrong）", k.BallotKeyFile)
 }
 
-// BuildRing returns the key ring of the given keys and of the retired keys that they decrypt. kept are the stored fingerprints,
-// which determine Ring.First. The ring is empty if the oldest required key is not given.
+// BuildRing returns the ring of keys and the retired keys that they decrypt; it is empty without the oldest required key. kept are
+// the stored fingerprints. Ring.First is the database's first key or, if that one is unavailable, a derived substitute.
 func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 	required := kept.Required()
 	if len(required) == 0 || !slices.Contains(publics, required[0]) {
@@ -125,7 +125,7 @@ func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	return keys, publics, nil
 }
 
-// BallotFingerprints returns the fingerprints of the given ballot keys.
+// BallotFingerprints returns the public keys of the ballot keys that ReadBallotKeys finds. They serve as the keys' fingerprints.
 func BallotFingerprints(k Keys) ([]string, error) {
 	_, publics, err := ReadBallotKeys(k)
 	return publics, err

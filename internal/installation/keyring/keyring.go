@@ -24,7 +24,7 @@ const givenUpPrefix = "given up "
 // Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
 type Prints []string
 
-// FingerprintSetting names the setting of the i-th fingerprint, from 0.
+// FingerprintSetting returns the name of the database setting with fingerprint i: setting for 0, then setting.2, setting.3 and so on.
 func FingerprintSetting(setting string, i int) string {
 	if i == 0 {
 		return setting
@@ -62,8 +62,8 @@ func (k Prints) MissingIndexes(given []string) (at []int) {
 	return at
 }
 
-// checkAndRegisterKeys returns refusal if the fingerprints in prints lack a required key, and an error if the first is retired.
-// Otherwise it stores the first fingerprint, if it is new, and returns all stored ones.
+// checkAndRegisterKeys stores prints[0], the fingerprint of the key that encrypts, if it is new, and returns all stored ones.
+// It returns refusal if prints lacks a required key, and another error if prints[0] is retired.
 func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
 	for { // again after noting: another program may have been first
 		kept, err := ReadFingerprints(ctx, s, setting)
@@ -83,8 +83,8 @@ func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, 
 	}
 }
 
-// Check returns an error for keys that are not the installation's, and writes nothing. No command needs the payload key, nor the ballot
-// key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
+// Check returns an error if the configured keys lack a required one or begin with a retired one. It writes nothing. A kind with no
+// configured key passes, as commands do not need it; but a missing ballot key file passes only if optional is set.
 func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 	if err := checkOverriddenFile(ctx, k, s); err != nil {
 		return err

@@ -77,7 +77,7 @@ func CheckDecrypts(key string, p *commonpb.Payload) error {
 	return nil
 }
 
-// Fingerprint returns a hash that identifies a payload key. It does not reveal the key, which has 256 random bits.
+// Fingerprint returns a hash that identifies a payload key, or "" if the key is malformed. It does not reveal the 256-bit key.
 func Fingerprint(key string) string {
 	raw, err := codec.ParseKey(key)
 	if err != nil { // checked with the settings

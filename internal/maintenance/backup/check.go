@@ -42,7 +42,7 @@ func (c *backupCheck) addError(format string, args ...any) {
 	c.errs = append(c.errs, fmt.Errorf(format, args...))
 }
 
-// verdict returns the collected errors under a heading, or nil.
+// verdict returns the collected errors as one error under heading, or nil if there are none. It also fails if ctx has ended.
 func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	switch {
 	case ctx.Err() != nil:
@@ -53,7 +53,7 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	return nil
 }
 
-// restoreVerdict returns the verdict on a restored backup. data names what was restored; again says how to prepare for another run.
+// restoreVerdict returns a restore's collected errors, or nil. In the heading, data names what was restored, and again how to retry.
 func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) error {
 	if len(c.errs) == c.keyErrors {
 		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
@@ -111,7 +111,7 @@ func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	c.printf("记录：全部办件的记录链和管理记录都完整")
 }
 
-// checkLedgers compares the ledger of every vote with its signed checkpoints. That needs the key.
+// checkLedgers adds an error if a poll's ledger contradicts its checkpoints. It is skipped unless the ballot key has unlocked s.
 func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocked bool) {
 	if !unlocked {
 		c.printf("表决的票：没有核对，要有表决密钥")
@@ -271,7 +271,7 @@ func joinFirstTen(numbers []string) string {
 	return strings.Join(numbers, "、")
 }
 
-// recordRestore makes a restored database skip the numbers that may have been allocated since the backup. m is nil without a manifest.
+// recordRestore records the restore in s, which then skips case numbers that may have been issued since the backup. m may be nil.
 func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *backupfile.Manifest) {
 	var backedUp time.Time
 	if m != nil {

@@ -43,7 +43,7 @@ func databasesOf(c config.Config) []clusterDatabase {
 		{recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL, "cases"}}
 }
 
-// checkConnection connects to a database and, if it should be filled, looks for its table. An error names the setting.
+// checkConnection connects to the database and, if filled is set, checks that d.table exists. Its error names the setting.
 func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config, filled bool) error {
 	db, err := sql.Open("pgx", d.address)
 	if err == nil {
@@ -142,8 +142,8 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	return nil
 }
 
-// noteGoodBackup writes the time into the live database and closes it; err is the error of opening db. It does not use the store, which
-// refuses the schema of an earlier release.
+// noteGoodBackup stores the current time as GoodSetting and closes db. It only prints a failure, including err from opening db.
+// It does not use the store, which refuses the schema of an earlier release.
 func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
 	if err == nil {
 		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
@@ -155,6 +155,7 @@ func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
 	}
 }
 
+// openClusterFiles opens the bucket of the attachments. It refuses settings without a PostgreSQL database or a blob URL.
 func openClusterFiles(ctx context.Context, c config.Config) (*blob.Bucket, error) {
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") || c.BlobURL == "" {
 		return nil, errors.New("要设置 GONGZHI_DATABASE_URL（postgres://…）和 GONGZHI_BLOB_URL")
@@ -263,7 +264,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 	return nil
 }
 
-// findRestoreTargets returns the address of an empty database for each dump of a backup.
+// findRestoreTargets maps each dump of a cluster's backup to the URL of its configured database, which must be reachable and empty.
 func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfile.Archive) (map[string]string, error) {
 	switch {
 	case a.Has(datadir.RecordFile):

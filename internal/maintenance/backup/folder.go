@@ -46,6 +46,7 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 	return nil
 }
 
+// writeAndCheck does the work of Backup: it writes the backup file to, and checks it, but does not store the time.
 func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if err := f.Config.Backup.CheckPassphrase(); err != nil {
 		return err
@@ -112,7 +113,7 @@ func checkFreeSpace(dir string, files []string) error {
 	return nil
 }
 
-// addDatabases adds snapshots of the databases, which stay in stage together with the key file.
+// addDatabases adds snapshots of the databases and the key file to w, and fills in the manifest. Copies stay in the folder stage.
 func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage string, databases []string) error {
 	if err := backupfile.Snapshot(ctx, stage, databases...); err != nil {
 		return err
@@ -249,13 +250,14 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
+// newCheck returns a backupCheck that uses the key file in dir. rebuild is the command that it recommends for rebuilding cases.
 func (f Folder) newCheck(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
 }
 
-// checkFolder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
+// checkFolder checks the databases and keys in dir, migrates the program's database, and calls contents with it for more checks.
 func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables)) {
 	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
 	if err != nil {
@@ -314,8 +316,8 @@ func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	return db, nil
 }
 
-// addFilesAndDatabases adds the stored files before and after the databases, so that the backup has all that the snapshots name: a file is there
-// before a row names it and never changes, but it may be erased soon after the snapshots.
+// addFilesAndDatabases calls files, sets the manifest's time, calls databases, and calls files again. So the backup has every
+// attachment that the snapshots name: a file exists before a row names it and never changes, but may be erased soon afterwards.
 func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) error {
 	if err := files(); err != nil {
 		return err
@@ -327,7 +329,7 @@ func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) e
 	return files()
 }
 
-// isTransient recognises a probe of the file store, and an upload to a folder that is under way.
+// isTransient reports whether key names a temporary file of the file store: a test file of a probe, or an unfinished upload.
 func isTransient(key string) bool {
 	return strings.HasPrefix(key, "trial-") || strings.HasSuffix(key, ".tmp")
 }

@@ -27,7 +27,7 @@ import (
 // Diagnosis is what the doctor command examines.
 type Diagnosis struct {
 	Config  config.Config
-	Unread  error    // what Load has reported
+	Unread  error    // the error of config.Load
 	Unknown []string // variables that look like settings and are none
 	Server  bool     // the program serves the API, and so uses the file store and the identity provider
 	// Folder is the data folder of a single machine. Its engine is not running if Config has no address for it.
@@ -100,6 +100,7 @@ func (d Diagnosis) settingName(setting string) string {
 	return setting
 }
 
+// dataChecks returns the checks of the settings, the database and the keys, and on a single machine of the data folder.
 func (e *examination) dataChecks() []Check {
 	checks := []Check{{Name: "设置", Run: e.checkSettings}}
 	if e.Folder != "" {
@@ -110,7 +111,7 @@ func (e *examination) dataChecks() []Check {
 		Check{Name: "密钥", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkKeys})
 }
 
-// newURLCheck returns the check of the service at a URL. It does not try a URL whose password cannot be isolated: errors would print it.
+// newURLCheck returns a Check that calls run. It fails instead if address is empty, or so malformed that errors could leak a password.
 func newURLCheck(name, address, setting string, run func(context.Context) Finding) Check {
 	public, _, ok := SplitURLSecrets(address)
 	switch {
@@ -155,7 +156,7 @@ func (e *examination) checkSettings(context.Context) Finding {
 	return f
 }
 
-// checkFolder checks that the data folder is writable, and has no file of another owner, such as a command run as root leaves.
+// checkFolder checks that the data folder is writable, was not moved to a cluster, and has no entry of another owner, such as root.
 func (e *examination) checkFolder(context.Context) Finding {
 	entries, err := os.ReadDir(e.Folder)
 	if err != nil {
@@ -188,6 +189,7 @@ func ownerOf(name string) int {
 	return int(stat.Uid)
 }
 
+// checkDatabase checks that the program's database opens, has the current schema and is writable.
 func (e *examination) checkDatabase(ctx context.Context) Finding {
 	setting := e.settingName("GONGZHI_DATABASE_URL")
 	if _, err := os.Stat(e.Folder); e.Folder != "" && err != nil {

@@ -47,7 +47,7 @@ type Check struct {
 // grace is how long a check may take to explain its own timeout. After that it is abandoned: a network folder can hang for good.
 const grace = 500 * time.Millisecond
 
-// Run runs all checks at once and prints their findings in order. It returns an error if one has failed.
+// Run runs the checks concurrently within limit, prints their findings in order without secrets, and fails if one has failed.
 func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []string, checks []Check) error {
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -93,7 +93,7 @@ func (f Finding) format(c Check, secrets []string) string {
 	return strings.ReplaceAll(withoutCredentials(text), "\n", "\n       ") + "\n"
 }
 
-// Describe returns the cause, the advice and the error, each on a line.
+// Describe returns the finding's text, advice and error, each on a line. It removes the given secrets from the error.
 func (f Finding) Describe(secrets []string) string {
 	text := f.Text
 	if f.Advice != "" {

@@ -56,6 +56,7 @@ func (e *examination) engineChecks() []Check {
 		connected("命名空间", e.checkNamespaces), identity, connected("办理程序", e.checkWorkers)}
 }
 
+// checkEngine checks that Temporal is reachable, and reports its version.
 func (e *examination) checkEngine(ctx context.Context) Finding {
 	if e.Config.TemporalAddress == "" {
 		return Findingf(Skipped, "没有找到运行中的 gongzhi up")

@@ -19,8 +19,8 @@ func (e *examination) gatewayChecks() []Check {
 		Run: func(ctx context.Context) Finding { return tryGateway(ctx, site, e.Config.TrustedProxies != "") }}}
 }
 
-// tryGateway asks for the health probe at the public address, and reads the headers as a browser would. It only warns: the server may be
-// stopped, and many servers cannot reach their own gateway.
+// tryGateway requests /healthz at the public URL, and checks that the headers allow the configured frames. hasProxies says that
+// trusted proxies are set. It only warns: the server may be stopped, and many servers cannot reach their own gateway.
 func tryGateway(ctx context.Context, site rest.Site, hasProxies bool) Finding {
 	warn := func(text, advice string) Finding {
 		return Finding{Level: Warning, Text: text, Advice: advice}

@@ -235,7 +235,7 @@ func (e *examination) workplaceChecks() []Check {
 	}}}
 }
 
-// checkWorkplace gets a token, reads the top of the directory, and presents a code that cannot be valid. None of these calls is charged.
+// checkWorkplace tests the workplace app with free calls: it reads the top department and tries to sign in with an invalid code.
 func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Finding {
 	failed := func(step string, err error) Finding {
 		f := Finding{Level: Failed, Text: step + err.Error()}

@@ -24,7 +24,7 @@ func withoutCredentials(text string) string {
 	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "${1}"+hidden+"@"), "${1}"+hidden)
 }
 
-// redactError returns the text of an error on one line and without secrets. The other side chooses part of it, and may repeat what it was sent.
+// redactError returns an error's text on one line, cut to maxDetail, and without secrets, which a remote server may echo.
 func redactError(err error, secrets []string) string {
 	text := err.Error()
 	for _, s := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) {

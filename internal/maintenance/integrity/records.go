@@ -61,7 +61,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	return nil
 }
 
-// verifyFiles calls say for each attachment of a case that is missing or altered in the file store at. It returns how many it checked.
+// verifyFiles calls say for each missing or altered attachment in the file store whose URL is at, and returns how many it checked.
 func verifyFiles(ctx context.Context, s *stores.Store, at string, say func(string, ...any)) (int, error) {
 	files, err := s.CaseFiles(ctx)
 	if err != nil || len(files) == 0 {

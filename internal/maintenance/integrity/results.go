@@ -90,7 +90,7 @@ type resultReader struct {
 	purchases  *purchasestore.Reader
 	procedures map[procedure.Kind]procedure.Procedure
 	unlocked   bool // offers and letters can be read
-	skipped    bool // a case was checked without them, or not at all
+	skipped    bool // for lack of the ballot key, a case was checked in part or not at all
 }
 
 // checkCase returns the rules that a case's result breaks. Without the ballot key it leaves out a purchase's offers and
@@ -133,8 +133,8 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 	return found, errors.Join(err, unreadable)
 }
 
-// decidesApplication reports whether a stage can reject an application that was filed in a role. A rejection need not look like one: in
-// a definition it may end the case as completed.
+// decidesApplication reports whether stage name judges or can reject an application, and excludes an applicant who filed in the
+// role filedAs. In a definition, a rejection may end the case as completed.
 func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Role) bool {
 	stage, known := p.Stage(name)
 	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })

@@ -127,7 +127,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 	return r.writeAudit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{Name: "合计", After: strconv.Itoa(done) + " 项"})
 }
 
-// reencryptColumn passes over a column until no value is under a former key. A row that a program holds is left for the next pass.
+// reencryptColumn re-encrypts a column with the current key, and reports counts to done. It fails if 8 passes leave old values.
 func (r *retirement) reencryptColumn(ctx context.Context, c rolls.Column, done func(int)) error {
 	const passes = 8
 	for pass := range passes {

@@ -28,8 +28,8 @@ type histories interface {
 	EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error)
 }
 
-// retirePayloadKeys retires keys of payloads. The database holds nothing under them. A history cannot be rewritten, so the open cases that have
-// a former key in theirs are rebuilt, which gives them a new one.
+// retirePayloadKeys retires the former payload keys that no unfinished workflow needs. A workflow history cannot be re-encrypted,
+// so it first rebuilds the open cases that use a former key, which gives them a new history.
 func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	needs := map[int][]keyNeed{}
 	mark := func(at int) string { return keyring.Retired + r.kept[at] }
@@ -84,8 +84,8 @@ func (r *retirement) addCaseNeeds(ctx context.Context, h histories, needs map[in
 	return r.addWorkflowNeeds(ctx, h, recorded, needs)
 }
 
-// rebuildCases rebuilds the cases whose histories have a former key, or tries to in a dry run. For each it returns why that is
-// impossible, or nil.
+// rebuildCases writes an audit entry and rebuilds the cases in needs whose histories use a former key; a dry run only tests that.
+// The result maps each case number to the reason why the case cannot be rebuilt, or to nil.
 func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs map[int][]keyNeed) (map[string]*procedure.Error, error) {
 	var numbers []string
 	for _, list := range needs {
@@ -125,6 +125,7 @@ func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs 
 	return outcomes, nil
 }
 
+// rebuildCase rebuilds a case's workflow from its event log. In a dry run it only tests whether that is possible.
 func (r *retirement) rebuildCase(ctx context.Context, m repair.Repairer, number string) error {
 	drift, err := m.Examine(ctx, number)
 	switch {

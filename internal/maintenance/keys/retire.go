@@ -32,9 +32,9 @@ type retirement struct {
 	lastProgress time.Time
 }
 
-// Retire lets programs start without the former keys of a kind, ballot or payload. It encrypts again what the database holds under them,
-// or rebuilds the cases whose histories have them, and retires each that no running case needs; the error says if one is left.
-// The features must have registered their columns with s. It can run beside the programs, and be repeated at any time. A dry run changes nothing.
+// Retire makes the former keys of the kind name (ballot or payload) unnecessary after a rotation: it re-encrypts their data or
+// rebuilds their cases, and marks each key as retired. It fails if a running case still needs one. A dry run changes nothing.
+// The features must have registered their columns with s. Retire may run beside the programs, and be repeated at any time.
 func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, open repair.Opener, name string, dry bool) error {
 	kind, err := keyring.KindNamed(name)
 	if err != nil {
@@ -101,8 +101,8 @@ func (r *retirement) writeAudit(ctx context.Context, what, thing string, changes
 	return r.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: thing, Name: r.kind.Title, Changes: changes})
 }
 
-// retireUnneeded retires the former keys that nothing needs, and prints what needs the others. needs and mark take an index into r.kept;
-// mark returns the setting's new value for a retired key.
+// retireUnneeded audits and retires the former keys that nothing needs. It prints what needs the others and then, unless r.dry,
+// returns an error. needs and mark take an index into r.kept; mark returns the value that replaces a retired key's fingerprint.
 func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
 	left := 0
 	for _, at := range r.former {

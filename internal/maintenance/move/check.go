@@ -120,8 +120,8 @@ func (m *move) checkTarget(ctx context.Context) error {
 	return nil
 }
 
-// verify checks the hash chains, the attachments and the poll ledgers, and prints what is wrong. whole reports that nothing is;
-// the error means that the check could not be completed.
+// verify checks the hash chains, the attachments at the URL filesAt and the poll ledgers (against the checkpoint folders given and
+// the cluster's), and prints the faults. whole is true if there are none; an error means that the check could not be completed.
 func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
 	broken := integrity.VerifyAll(ctx, m.out, s, filesAt)
 	if broken != nil {

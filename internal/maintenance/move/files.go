@@ -21,7 +21,7 @@ import (
 // filesAtOnce bounds the files in memory during a move.
 const filesAtOnce = 4
 
-// isContentKey reports whether a name is a SHA-256, as that of a stored file is. Temporary files and early releases' attributes have others.
+// isContentKey reports whether name is a SHA-256 in hex, like the name of a stored file and unlike temporary or attribute files.
 func isContentKey(name string) bool {
 	sum, err := hex.DecodeString(name)
 	return err == nil && len(sum) == sha256.Size
@@ -49,8 +49,8 @@ func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _
 	return keys, changed, nil
 }
 
-// checkNoForeignFiles refuses a bucket with the files of another installation, which would delete those that both have. It may have any of keys,
-// from an interrupted move.
+// checkNoForeignFiles returns an error if the bucket has a stored file that is not in keys (sorted), which an interrupted move may
+// have copied. Such a file belongs to another installation, which could delete files that both use.
 func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)

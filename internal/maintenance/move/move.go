@@ -61,8 +61,8 @@ type move struct {
 // Run moves a one-machine data folder to the database, file store and engine of cfg, verifies the result, and marks the folder. The audit
 // log names the actor of ctx. The folder's own files are only read: the work is done on a copy of its database.
 //
-// The commit of the tables divides it in two. Before, the target's database is empty, and another run starts over. After, another run only
-// verifies and brings the running cases into the engine.
+// If Run is interrupted before the tables are committed, the target's database stays empty and the next run starts over. After the
+// commit, the next run only verifies the data and rebuilds the running cases in the engine.
 func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Options) (err error) {
 	if o.Dir, err = filepath.Abs(o.Dir); err != nil {
 		return err
@@ -282,8 +282,8 @@ func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 	return nil
 }
 
-// recordMove writes the move into the copy, so that it is committed with the rows. The folder's backups do not count as the cluster's. The
-// engine is set to one that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
+// recordMove writes the move's id and audit entry into the source's copy, and clears its backup status. It binds the copy to an
+// engine that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
 func (m *move) recordMove(ctx context.Context, from source) error {
 	for name, value := range map[string]string{moveSetting: m.mark.ID, binding.EngineSetting: binding.MovingEngine, backup.GoodSetting: "", backup.FailedSetting: "",
 		backup.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
@@ -301,7 +301,7 @@ func (m *move) recordMove(ctx context.Context, from source) error {
 	return from.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: "从单机搬到集群", Thing: m.mark.ID, Name: "全部数据", Changes: changes})
 }
 
-// dryRun reads every row as the copy would, and tries to rebuild the running cases.
+// dryRun prints how many tables, rows and files would be moved, and whether the running cases could be rebuilt. It reads every row.
 func (m *move) dryRun(ctx context.Context, from source) error {
 	sums, err := store.Sums(ctx, from.url)
 	if err != nil {

@@ -28,7 +28,8 @@ func (m Repairer) Examine(ctx context.Context, number string) (record.Drift, err
 	return record.Long, nil
 }
 
-// Rebuild gives a case a new run, whatever its drift. If it cannot be rebuilt, the error is a *procedure.Error.
+// Rebuild starts a new workflow run for a case from its event log. drift is the result of Examine; if it is InStep or Long, the
+// present run is stopped first. If the case cannot be rebuilt, the error is a *procedure.Error.
 func (m Repairer) Rebuild(ctx context.Context, number string, drift record.Drift, by record.RepairRequest) error {
 	batch := m.Recovery.Batch(by, false)
 	err := m.rebuildInBatch(ctx, batch, number, drift, by)
@@ -37,7 +38,7 @@ func (m Repairer) Rebuild(ctx context.Context, number string, drift record.Drift
 	return errors.Join(err, batch.Finish(ctx))
 }
 
-// rebuildInBatch is Rebuild in a batch that is not dry, and that the caller finishes.
+// rebuildInBatch does the work of Rebuild in batch, which must not be a dry run. The caller must call batch.Finish afterwards.
 func (m Repairer) rebuildInBatch(ctx context.Context, batch *recovery.Batch, number string, drift record.Drift, by record.RepairRequest) error {
 	if drift == record.InStep || drift == record.Long {
 		return m.replaceRun(ctx, batch, number, by)

@@ -31,9 +31,9 @@ type RecoverOptions struct {
 // ErrUnrecovered is wrapped by the error of a recovery that has done all it could, and has named cases that it cannot rebuild.
 var ErrUnrecovered = errors.New("recover.incomplete")
 
-// Recover rebuilds from the record every open case whose run is lost, older than the record, unreadable or near a limit of the engine,
-// and makes the engine the database's. It needs no worker, and may run beside the programs. An interrupted run is continued
-// by the next.
+// Recover rebuilds from the event log each open case (or those in opt.Numbers) whose run is lost, out of step, unreadable or near an
+// engine limit, binds the database to this engine, and prints a report. It returns ErrUnrecovered if a case cannot be rebuilt.
+// It needs no worker, and may run beside the programs. An interrupted call is continued by the next.
 func Recover(ctx context.Context, cfg config.Config, open Opener, out io.Writer, opt RecoverOptions) error {
 	return open(ctx, cfg, func(m Repairer) error {
 		return (&recoveryRun{repairer: m, RecoverOptions: opt, out: out}).run(ctx, cfg)
@@ -83,8 +83,8 @@ type recoveryRun struct {
 	inStep   int
 	others   int // open cases that were not named
 	rebuilt  []string
-	outlived int
-	failed   []string // lines
+	outlived int      // closed cases whose workflow was still running
+	failed   []string // the report's lines for the cases that cannot be rebuilt
 	unknown  []string // lines, of the cases that only the engine has
 }
 

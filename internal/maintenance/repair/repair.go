@@ -73,8 +73,8 @@ func explainFailedRebuild(err error, drift record.Drift) error {
 	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
 }
 
-// refile repairs a case that has no events. If its filing is still pending, the engine ended the workflow at once: refile deletes that
-// workflow, so that the filing is resent. Otherwise the database is an older copy, and the form and the opinions are lost.
+// refile repairs a case that has no events, if its filing is still pending: it deletes the ended workflow, so that the filing is
+// resent. Otherwise it returns a refusal, because the database is an older copy that lacks the form and the opinions.
 func (m Repairer) refile(ctx context.Context, number string) error {
 	waits, err := m.Store.IsFilingPending(ctx, number)
 	if err != nil {
@@ -110,7 +110,8 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
 }
 
-// Abandon terminates a case that its workflow cannot end, in the name of the request's actor.
+// Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops the workflow
+// and appends the closing events. For a case without events it only stops the workflow and keeps the number from being reused.
 func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.MayAbandon(ctx, number); err != nil {
 		return err

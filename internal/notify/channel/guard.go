@@ -59,7 +59,7 @@ func (a Allowed) Check(address string) error {
 	return a.check(u)
 }
 
-// check refuses a URL whose host is not on the list.
+// check refuses a URL whose host is not on the list, or that does not use https, unless the list allows http for that host.
 func (a Allowed) check(u *url.URL) error {
 	host := strings.ToLower(u.Host)
 	name := strings.ToLower(u.Hostname())
@@ -113,10 +113,10 @@ func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
 	return nil
 }
 
-// Client returns an HTTP client for the allowed hosts. Callers check each URL with Check first.
+// Client returns an HTTP client that connects only where canReach allows. It checks no host names: callers must call Check first.
 func (a Allowed) Client() *http.Client { return a.newClient(nil) }
 
-// newClient returns a client that reaches no internal address, follows no redirect and uses no proxy, which would bypass the address check.
+// newClient returns a client that connects only where canReach allows. It uses no redirect or proxy, which would bypass the checks.
 func (a Allowed) newClient(resolver *net.Resolver) *http.Client {
 	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.checkDialAddress, Resolver: resolver}
 	return &http.Client{

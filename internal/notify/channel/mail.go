@@ -48,7 +48,7 @@ type Mail struct {
 	log     *slog.Logger
 }
 
-// NewMail validates the configuration. It does not connect.
+// NewMail validates c and returns its mail channel, without connecting. now supplies the Date header of the mails.
 func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	host, text, err := net.SplitHostPort(c.Address)
 	port, err2 := strconv.Atoi(text)
@@ -89,7 +89,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	return m, nil
 }
 
-// Station returns the same key for all parcels, because there is one SMTP server.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one SMTP server.
 func (*Mail) Station(notify.Parcel) string { return "smtp" }
 
 // session is a connection to the server. It is made when a mail needs it, and made anew after the server has ended it, as it may do at

@@ -30,7 +30,7 @@ type smsLine struct {
 	Text  string    `json:"text"`
 }
 
-// Station returns the same key for all parcels, because there is one file.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one file.
 func (*FileSMS) Station(notify.Parcel) string { return "file" }
 
 // Send appends a line for each parcel to the file and syncs it. It returns the same error, or nil, for all parcels.

@@ -24,9 +24,9 @@ import (
 type CloudSMSConfig struct {
 	Provider string // aliyun or mas; empty: none
 	URL      string // aliyun: the endpoint, which has a default; mas: the whole address to submit to
-	Account  string // AccessKey ID; apId
+	Account  string // the AccessKey ID for aliyun, the apId for mas
 	Secret   string
-	Sign     string // the sign's name; its code
+	Sign     string // the approved sender signature (短信签名): its name for aliyun, its code for mas
 	Company  string // mas: ecName
 	// The codes of the approved templates at 阿里云.
 	Reminder, Received, Result string
@@ -69,8 +69,8 @@ type CloudSMS struct {
 	client   *http.Client
 }
 
-// NewCloudSMS returns the channel of an account. Its host needs no entry in hosts, the list of ParseAllowed; an internal network does. now is
-// real time.
+// NewCloudSMS validates c and returns its SMS channel. A provider at a private address must have its network listed in hosts
+// (GONGZHI_WEBHOOK_HOSTS); a public one needs no entry. now returns the real time, for signatures.
 func NewCloudSMS(c CloudSMSConfig, hosts string, now func() time.Time) (*CloudSMS, error) {
 	s := &CloudSMS{}
 	required := [][2]string{{"ACCOUNT", c.Account}, {"SECRET", c.Secret}, {"SIGN", c.Sign}}
@@ -130,7 +130,7 @@ func (s *CloudSMS) Try(ctx context.Context) error {
 	return answer.Body.Close()
 }
 
-// Station returns the same key for all parcels, because there is one account.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one account.
 func (*CloudSMS) Station(notify.Parcel) string { return "cloud" }
 
 // Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the parcels whose
@@ -205,8 +205,8 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	return own, nil
 }
 
-// unknownOutcome returns the results of sendOne for a request that may or may not have been accepted: it is not repeated, and the
-// rest is postponed.
+// unknownOutcome returns the results of sendOne for a request that may have been accepted: own is permanent, so that the SMS is not
+// repeated, and rest postpones the other parcels. what describes the failure in Chinese, after the provider's name.
 func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
 }

@@ -23,7 +23,7 @@ var masRefusals = map[string]refusal{
 	"InvalidMessage":  {thisText, "对方读不懂请求，请核对 GONGZHI_SMS_URL 是不是普通短信的接口"},
 }
 
-// masMAC signs a message without an extension code. The protocol prescribes MD5.
+// masMAC returns the mac field of a 移动云MAS request with an empty addSerial: the MD5, as prescribed, of account data and message.
 func masMAC(c CloudSMSConfig, mobile, content string) string {
 	d := md5.Sum([]byte(c.Company + c.Account + c.Secret + mobile + content + c.Sign))
 	return hex.EncodeToString(d[:])

@@ -22,7 +22,7 @@ type SpoolSMS struct {
 // NewSpoolSMS makes a channel that writes into an existing folder.
 func NewSpoolSMS(dir string, now func() time.Time) *SpoolSMS { return &SpoolSMS{dir, now} }
 
-// Station returns the same key for all parcels, because there is one folder.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one folder.
 func (*SpoolSMS) Station(notify.Parcel) string { return "folder" }
 
 // Send writes the parcels to one new file and syncs it. It returns the same error, or nil, for all parcels.

@@ -58,7 +58,7 @@ func wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-// Station returns the URL of the parcel's robot.
+// Station implements notify.Sender. It returns the URL of the parcel's robot, so that parcels are grouped by robot.
 func (w *Webhook) Station(p notify.Parcel) string { return p.Choice.URL }
 
 // Send posts each parcel to its robot, and returns one error for each. After a transient failure it postpones the rest. It pauses
@@ -168,7 +168,7 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 	return r, nil
 }
 
-// webhookKind returns the kind as receivers know it: to them the daily digest is "digest".
+// webhookKind returns the kind to write into a Plain webhook's payload: Digest for Daily, and any other kind unchanged.
 func webhookKind(k notify.Kind) notify.Kind {
 	if k == notify.Daily {
 		return notify.Digest

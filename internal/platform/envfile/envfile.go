@@ -62,7 +62,7 @@ type parser struct {
 	line int
 }
 
-// readValue reads any number of quoted parts, and then unquoted text up to the end of the line.
+// readValue reads any quoted parts, then unquoted text up to the end of the line. closed is false if a quote is never closed.
 func (p *parser) readValue() (value string, closed bool) {
 	var b strings.Builder
 	for p.skip(blanks); p.isAtAny(`'"`); p.skip(blanks) {
@@ -85,7 +85,7 @@ func (p *parser) readValue() (value string, closed bool) {
 	}
 }
 
-// readDoubleQuoted reads up to the closing quote. A backslash escapes what it does in a shell.
+// readDoubleQuoted writes to b the text up to the closing quote, and resolves backslash escapes as a shell does.
 func (p *parser) readDoubleQuoted(b *strings.Builder) {
 	for b.WriteString(p.takeUntil(`"\`)); p.isAtAny(`\`); b.WriteString(p.takeUntil(`"\`)) {
 		p.take(1)

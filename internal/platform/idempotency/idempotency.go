@@ -14,10 +14,10 @@ type Call struct {
 	Digest string // the hash of the request
 }
 
-// ForKey returns the call of a write that the program makes itself, and whose key determines its content.
+// ForKey returns the Call for a write by the program itself. It has no user, and the key also serves as the request's digest.
 func ForKey(key string) Call { return Call{Key: key, Digest: key} }
 
-// Part returns the call of one part of a request that stores several commands.
+// Part returns c with a key derived for one named part of a request that stores several commands.
 func (c Call) Part(part string) Call {
 	c.Key = SubKey(c.Key, part)
 	return c

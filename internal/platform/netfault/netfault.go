@@ -62,7 +62,7 @@ func Of(err error) Cause {
 	return ""
 }
 
-// Advice says what to look at, beside the address itself.
+// Advice returns, in Chinese, what the operator should check for this cause besides the address.
 func (c Cause) Advice() string {
 	switch c {
 	case Refused:

@@ -74,7 +74,7 @@ func (l Loop[T]) groupByDestination(items []T) (groups [][]T) {
 	return groups
 }
 
-// attempt sends the items of one destination and judges the results.
+// attempt sends the items of one destination within l.Timeout, and returns the outcome of each according to l.Policy.
 func (l Loop[T]) attempt(ctx context.Context, items []T) (outcomes []Outcome) {
 	sending, cancel := context.WithTimeout(ctx, l.Timeout)
 	defer cancel()
@@ -98,7 +98,7 @@ func SendEach[T any](send func(context.Context, *T) error) func(context.Context,
 	}
 }
 
-// SettleEach makes a Loop.Settle of a function that settles one item. An interrupted attempt is not counted: its lease runs out.
+// SettleEach adapts a function that stores one outcome to Loop.Settle. It skips interrupted attempts, whose leases run out.
 func SettleEach[T any](settle func(context.Context, T, Outcome) error) func(context.Context, []T, []Outcome) error {
 	return func(ctx context.Context, items []T, outcomes []Outcome) (err error) {
 		for i, o := range outcomes {

@@ -24,8 +24,8 @@ func (k Key) Deriver() *Deriver {
 	return &Deriver{mac: hmac.New(sha256.New, k[:]), text: make([]byte, 0, 128)}
 }
 
-// Derive returns the MAC of a purpose and its parts, valid until the next call. Each part is prefixed with its length, so that "1", "23"
-// differs from "12", "3". Stored data depends on the label.
+// Derive returns the MAC of a purpose and its parts, valid until the next call. Each part is prefixed with its length, so that
+// "1", "23" differs from "12", "3". Stored data depends on the constant prefix, which must never change.
 func (d *Deriver) Derive(purpose string, parts ...string) []byte {
 	d.text = d.text[:0]
 	for _, list := range [][]string{{"gongzhi ballot 1", purpose}, parts} {
@@ -38,12 +38,12 @@ func (d *Deriver) Derive(purpose string, parts ...string) []byte {
 	return d.mac.Sum(d.text[:0])
 }
 
-// RollFingerprintKey returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so rolls cannot be joined.
+// RollFingerprintKey derives the key for hashing the people on the rolls of scope. Rolls of different scopes cannot be joined.
 func (k Key) RollFingerprintKey(scope string) [32]byte {
 	return [32]byte(k.Deriver().Derive("people", scope))
 }
 
-// Signer returns the signer of checkpoints and archives under a name. The installation has one key pair; the name is signed too.
+// Signer returns the Ed25519 signer of checkpoints and archives, named origin. The key pair is the same for every origin.
 func (k Key) Signer(origin string) (note.Signer, error) {
 	seed := k.Deriver().Derive("checkpoint key")
 	verifier, err := k.Verifier(origin)

@@ -7,13 +7,13 @@ type Age int
 
 // The ages.
 const (
-	Current    Age = iota // the key that writes; also what is not encrypted
+	Current    Age = iota // the key that encrypts now; unencrypted values count as Current too
 	Former                // another key of the ring
 	Unreadable            // none of them
 )
 
-// Renew returns an output of SealText encrypted with the current key, and which key it was under. A value that is not under a
-// former key is returned unchanged.
+// Renew re-encrypts an output of SealText with the current key if a former key encrypted it, and otherwise returns it unchanged.
+// The Age says which key had encrypted it.
 func (l Lock) Renew(owner, sealed string) (string, Age) {
 	if _, current := (Lock{aead: l.aead}).OpenText(owner, sealed); current || !strings.HasPrefix(sealed, versionPrefix) {
 		return sealed, Current

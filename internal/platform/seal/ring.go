@@ -8,7 +8,7 @@ type Ring struct {
 	First Key   // the original secret
 }
 
-// Only returns the ring of an installation that has never rotated its secret.
+// SingleKeyRing returns a ring whose only key is k, as in an installation that has never rotated its secret.
 func Only(k Key) Ring { return Ring{[]Key{k}, k} }
 
 // ID returns an identifier of a key that does not reveal it. The first key's is empty, because it predates key ids.

@@ -23,8 +23,8 @@ func (f *logFile) setName(name string) error {
 	return f.reopenIfReplaced()
 }
 
-// reopenIfReplaced opens the log unless the descriptor is of the present file: SQLite creates a new one after its last connection has closed. It
-// removes a log only when all of it is in the database, and that on the disk.
+// reopenIfReplaced opens the log file unless f already has the file at that path open. SQLite replaces the log after its last
+// connection has closed, and only when all of the log is in the database and on disk. Without a path it does nothing.
 func (f *logFile) reopenIfReplaced() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -53,8 +53,8 @@ func (f *logFile) reopenIfReplaced() error {
 	return former.Close()
 }
 
-// sync syncs the open log. It also fails if the file now at that path cannot be opened: a restart would not find the commits. An absent
-// log is no error: SQLite has removed it, see reopenIfReplaced.
+// sync calls fsync on the open log, and reopens the log if it was replaced. It fails if the new file cannot be opened, because a
+// restart would not find the commits. A log that SQLite has removed is no error.
 func (f *logFile) sync() error {
 	if err := f.syncOpenFile(); err != nil {
 		return err

@@ -36,7 +36,7 @@ type meters struct {
 // latencyBuckets end with a long poll.
 var latencyBuckets = []float64{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60}
 
-// WithTags returns a copy of the handler with the tags as label values. It drops tags that are not in labels.
+// WithTags copies the handler with the tags as label values. It drops unknown tags, and names all per-process queues "sticky".
 func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	for name, value := range tags {
 		i := slices.Index(labels[:], name)
@@ -53,7 +53,7 @@ func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	return h
 }
 
-// loadOrRegister returns the metric of a name, and creates and registers it on first use. It is safe for concurrent use.
+// loadOrRegister returns the named metric, and registers it on first use. It returns false if that fails or the type differs.
 func loadOrRegister[V prometheus.Collector](m *meters, name string, make func() V) (V, bool) {
 	if known, ok := m.byName.Load(name); ok {
 		v, ok := known.(V)

@@ -33,7 +33,7 @@ func Parse(raw []byte) (Form, error) {
 // Facts holds what the workflow decides on.
 type Facts = election.Facts
 
-// Facts returns what the workflow decides on. The facts have no schedule until a polling day is chosen.
+// Facts returns the form's numbers and planned days for the workflow; without a polling day, only the title, community and street.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
 		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true}, nil

@@ -37,8 +37,8 @@ func newIntake(r electing.Reads) intake {
 	})}
 }
 
-// Check validates the form at its stage against the current committee, which it claims. It proposes values for the scheme, and
-// plans the timetable of a new filing.
+// Check validates the form at its stage against the current committee, proposes values for the scheme, and plans the timetable of
+// a new filing. It declares a procedure.Claim on the committee. A repeated election's filing is left to CheckRepeatFiling.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
@@ -67,7 +67,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// warnOfLateDay warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
+// warnOfLateDay returns a warning if a stage moves the vote past the limit for filling a too small committee. The vote must still be held.
 func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) && f.Day.After(latest) {
@@ -76,7 +76,7 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 	return found
 }
 
-// hasOwnRoll reports whether a by-election has a roll of its own. For a running case it reads the pinned figures instead of figures.
+// hasOwnRoll reports whether a by-election has its own voters' roll, by the pinned figures of case number, or by figures if that is "".
 func (i intake) hasOwnRoll(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
 		return election.HasOwnRoll(figures), nil
@@ -104,7 +104,7 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 }
 
 // checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or its street may
-// file, and no other by-election may be under way. It claims the community's committee.
+// file, without a voting day, and no other by-election may be under way. It declares a procedure.Claim on the committee.
 func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if err := against.CheckFiler(ctx, i, &check, f.Community, who); err != nil {
 		return check, err

@@ -14,7 +14,7 @@ const NoticeChange = "change"
 // Concerned is the party kind of a member whose office a case would end.
 const Concerned procedure.PartyKind = "member"
 
-// WithRecusal returns the stage with the members concerned excluded from it (回避).
+// WithRecusal returns a copy of s from which the members whose office the case would end are recused (回避).
 func WithRecusal(s procedure.Stage) procedure.Stage {
 	s.Excludes = append(slices.Clone(s.Excludes), Concerned)
 	return s

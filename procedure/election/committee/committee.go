@@ -51,7 +51,7 @@ func (c Committee) Size() (n int64) {
 	return n
 }
 
-// Find finds a member by name, however it is spaced.
+// Find returns the member with a name, ignoring spaces, and reports whether there is one.
 func (c Committee) Find(name string) (election.Member, bool) {
 	i := slices.IndexFunc(c.Members, func(m election.Member) bool { return identity.SameName(m.Name, name) })
 	if i < 0 {
@@ -92,8 +92,8 @@ type change struct {
 	apply func(*Committee)
 }
 
-// ClaimAndListCases claims a community's committee, and returns the cases of some kinds about that community, the oldest first.
-// They include cases that the street handled without the community.
+// ClaimAndListCases returns a community's cases of the given kinds, oldest first, including those that its street handled alone.
+// It declares a procedure.Claim on the committee, so that the current request is checked again if a concurrent one is stored first.
 func ClaimAndListCases(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	if err := election.ClaimCommittee(ctx, community); err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func ClaimAndListCases(ctx context.Context, cases procedure.Cases, community str
 	}), err
 }
 
-// Load computes the current committee of a community from its elections, recalls, departures and rulings. It claims the committee.
+// Load computes a community's current committee from its elections, recalls, departures and rulings. It declares a procedure.Claim on it.
 func Load(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
 	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
@@ -173,7 +173,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	return changesWithRulings(f, last, final, rulings), nil
 }
 
-// applyResult updates the committee with a count: a recall removes members, an election replaces all, and a by-election adds some.
+// applyResult applies tally b of case f, whose form is asked: a recall removes members, an election replaces all, a by-election adds some.
 func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {
@@ -209,6 +209,7 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 	slices.SortStableFunc(c.Members, func(a, b election.Member) int { return cmp.Compare(officeRank(a.Office), officeRank(b.Office)) })
 }
 
+// officeRank returns the position of an office in lists of members; the chair comes first.
 func officeRank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o) }
 
 func (c *Committee) removeMembers(names ...string) {
@@ -218,6 +219,7 @@ func (c *Committee) removeMembers(names ...string) {
 // Death is the cause of a departure after which a person cannot stand again.
 const Death = "death"
 
+// applyDeparture removes the member whom a departure's form names, and adds the name to Deceased if the cause is death.
 func (c *Committee) applyDeparture(asked form) {
 	c.removeMembers(asked.Name)
 	if asked.Cause == Death {

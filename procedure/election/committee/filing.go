@@ -30,7 +30,7 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// LoadContext returns the Context for a form, and claims the community's committee. Committee and Rolls are empty if community is "".
+// LoadContext loads a form's Context and declares a procedure.Claim on the committee. Committee and Rolls are empty if community is "".
 func LoadContext(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
 	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
@@ -74,7 +74,7 @@ type Hosts struct {
 	Figures   map[string]int64
 }
 
-// HostsOf returns the names of a community and of its street's office, and the filer's figures.
+// HostsOf returns the names of a community and of its street's office, which sign notices, and the figures of the filer's rule pack.
 func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (h Hosts, err error) {
 	names, err := r.UnitNames(ctx, community)
 	if err != nil {

@@ -23,7 +23,7 @@ type Roll struct {
 // Rolls are the latest rolls of a community, one for each mode in which it has voted here.
 type Rolls map[rules.ElectionMode]Roll
 
-// RollsOf returns the size of a community's latest published roll for each mode, with corrections. It claims the committee.
+// RollsOf returns the corrected size of a community's latest published roll per mode. It declares a procedure.Claim on the committee.
 func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string) (Rolls, error) {
 	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
@@ -68,8 +68,8 @@ func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	return Roll{}
 }
 
-// CheckElectorate adds a warning to f if the typed number of voters differs from the latest roll. It never blocks, because people
-// move in and out. note is the reason from the field roll_note.
+// CheckElectorate adds a warning to f if the typed number of voters differs from the mode's latest roll or, without one, is below
+// LowerBound. If note, the filer's reason, is blank, the warning is a Doubt. It never blocks, because people move in and out.
 func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
 	_, exact := rolls[mode]
 	switch roll := rolls.LowerBound(mode); {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// changesWithRulings returns the change that a case has made, followed by those of the rulings on it. A ruling that voids a part confirms the rest,
-// so the result then counts even before it is filed.
+// changesWithRulings returns result, the change that case f made, followed by the changes of its annulments. It returns nil for a void
+// by-election, and for a result that is not final, unless a partial annulment has confirmed the rest. It overwrites rulings.
 func changesWithRulings(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
 	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
 	if result.apply == nil || !final && len(rulings) == 0 || rulings.Void() && (!final || f.Kind != election.Kind) {

@@ -55,7 +55,7 @@ type Facts struct {
 	rules.Meeting
 }
 
-// Facts returns what the workflow decides on.
+// Facts returns the part of the form that the workflow decides on. community and street are the names of the community and street office.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	facts := Facts{Title: community + "居民委员会成员职务终止", Community: f.Community, Street: street, Cause: f.Cause, Serving: f.Serving, Meeting: f.Meeting}
 	if f.Cause == Resignation && !f.Day.IsZero() {
@@ -64,7 +64,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// Notice returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
+// Notice returns the notice that a member has left. Its text begins with follows, a VacancyNote; WriteNotice adds the member's name.
 func (f Facts) Notice(follows string) procedure.Posted {
 	return procedure.Posted{What: committee.NoticeChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
@@ -94,6 +94,7 @@ type checker struct {
 	procedure.Findings
 }
 
+// checkFiling adds findings on a new departure's cause, member, day, proof and member count, and blocks a second open case for a member.
 func (k *checker) checkFiling() {
 	if causes[k.Cause] == "" {
 		k.Block("form.required", "cause", "请选择职务为什么终止")
@@ -122,6 +123,7 @@ func (k *checker) checkFiling() {
 // modes maps each kind of meeting to the mode of the roll that lists its members.
 var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
 
+// checkMeeting adds findings on the body, day and numbers of the meeting on a resignation, and one that says whether it was accepted.
 func (k *checker) checkMeeting() {
 	if !k.Body.Known() {
 		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", lawCommittee)
@@ -182,7 +184,7 @@ func (f Form) doubt(stage string, c Context) string {
 	return ""
 }
 
-// openDepartures maps the folded name of each member with an open departure case, other than self, to the case's number.
+// openDeparturesByMember maps identity.FoldName of each member with an open departure to its case number. It skips the case self.
 func openDepartures(cases []procedure.Filed, self string) (map[string]string, error) {
 	of := map[string]string{}
 	for _, c := range slices.Backward(cases) {

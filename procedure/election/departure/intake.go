@@ -26,8 +26,8 @@ func Hooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
 }
 
-// Check validates the form at its stage against the current committee, which it claims. For a new filing it also checks that the
-// filer is the community or its street, and plans the timetable.
+// Check validates the form at its stage against the current committee, on which it declares a procedure.Claim. For a new filing it
+// also checks that the filer is the community or its street, proposes the member count and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var against Context
 	var err error

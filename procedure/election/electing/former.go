@@ -9,7 +9,7 @@ var formerVoidEffects = map[string]VoidEffect{
 	"其他票箱还没有计完票，不能排除作废会改变结果。":     VoidUnknown,
 }
 
-// readFormerVoidEffect sets Voided in a tally that an earlier release has stored. The sentence is the last of its incidents.
+// fillLegacyVoidEffect derives an empty Voided from the last sentence of Incidents, where earlier releases stored the effect.
 func (t *Tally) readFormerVoidEffect() {
 	if n := len(t.Incidents); n > 0 && t.Voided == "" {
 		t.Voided = formerVoidEffects[t.Incidents[n-1]]

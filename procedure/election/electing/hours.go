@@ -35,7 +35,7 @@ func ClosingTime(hours string, day calendar.Date) (closes time.Time, ok bool) {
 	return time.Time{}, false
 }
 
-// lastMinute returns the latest time of day in a text, in minutes.
+// lastMinute returns the latest time in a text, in minutes after midnight. ok is false if a time is invalid or none is after the first.
 func lastMinute(text string) (last int, ok bool) {
 	text = bareStart.ReplaceAllString(bareRange.ReplaceAllString(text, "${1}点至${2}点"), "${1}${2}点至")
 	first, afternoon := -1, false

@@ -43,7 +43,7 @@ type Incident struct {
 	Round int `json:"round,omitempty"`
 }
 
-// DescribeVoidVoters says how the voters of a void box are counted. voters is 0 where their number is not known.
+// DescribeVoidVoters returns a Chinese clause on whether a void box's voters count as turnout (takePart). voters is 0 if unknown.
 func DescribeVoidVoters(voters int64, takePart bool) string {
 	who := "在该票箱投票的人"
 	if voters > 0 {

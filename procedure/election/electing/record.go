@@ -82,7 +82,7 @@ type Person struct {
 	At         time.Time // when the nomination was entered
 }
 
-// Is reports whether two entries are the same nomination.
+// Is reports whether p and other have the same name and are nominated for the same office.
 func (p Person) Is(other Person) bool { return p.Name == other.Name && p.Office == other.Office }
 
 // Preselection is the vote that reduces too many nominees (预选). The Seats of a contest are how many stay.

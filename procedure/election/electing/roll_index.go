@@ -13,7 +13,7 @@ type RollLine struct {
 	No, Name, Group, Home string
 }
 
-// RollNumber normalises a typed roll number: 12 becomes 00012. Text that is no number is only folded.
+// RollNumber pads a typed roll number to five digits: 12 becomes 00012. Other text is only normalised by identity.FoldName.
 func RollNumber(typed string) string {
 	folded := identity.FoldName(typed)
 	if n, err := strconv.Atoi(folded); err == nil {
@@ -38,7 +38,7 @@ func HasName(names []string, name string) bool {
 // RollIndex holds lines of a roll by their bare names.
 type RollIndex map[string][]RollLine
 
-// IndexRoll indexes lines of a roll.
+// IndexRoll groups the lines of a voters' roll by identity.BareName, the name without a remark in brackets.
 func IndexRoll(lines []RollLine) RollIndex {
 	index := RollIndex{}
 	for _, l := range lines {
@@ -48,8 +48,8 @@ func IndexRoll(lines []RollLine) RollIndex {
 	return index
 }
 
-// Find returns the lines that a name can mean. A number picks one of the namesakes, or none. So does a remark after the name that gives
-// the number, the group or the home of one of them: 王芳（3-1-201）.
+// Find returns the roll's lines with a name; if no is given, only the one with that roll number. Otherwise a remark that matches a
+// number, group or home, as in 王芳（3-1-201）, narrows the result. A remark that matches nobody is ignored.
 func (index RollIndex) Find(name, no string) []RollLine {
 	lines := index[identity.BareName(name)]
 	if no != "" {

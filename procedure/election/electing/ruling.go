@@ -136,16 +136,17 @@ func (r Ruling) sentence() string {
 // Rulings are rulings, the oldest first.
 type Rulings []Ruling
 
+// filter returns the rulings that keep accepts. It always drops those whose case ended without a decision.
 func (rs Rulings) filter(keep func(Ruling) bool) Rulings {
 	return slices.DeleteFunc(slices.Clone(rs), func(r Ruling) bool { return r.Text == "" || !keep(r) })
 }
 
-// About returns the complaints and annulments about an election.
+// About returns the pending or decided complaints and annulments about the election with this case number.
 func (rs Rulings) About(election string) Rulings {
 	return rs.filter(func(r Ruling) bool { return r.Election == election })
 }
 
-// In returns the rulings that concern a community.
+// In returns the pending or decided rulings that concern a community.
 func (rs Rulings) In(community string) Rulings {
 	return rs.filter(func(r Ruling) bool { return slices.Contains(r.Communities, community) })
 }
@@ -155,7 +156,7 @@ func (rs Rulings) Void() bool {
 	return slices.ContainsFunc(rs, func(r Ruling) bool { return r.Scope == Whole })
 }
 
-// Unseats reports whether one of the rulings has taken the seat of the named winner.
+// Unseats reports whether one of the rulings has voided the election of the named winner, or the whole election.
 func (rs Rulings) Unseats(name string) bool {
 	return rs.Void() || slices.ContainsFunc(rs, func(r Ruling) bool { return HasName(r.Unseated, name) })
 }

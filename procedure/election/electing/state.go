@@ -49,7 +49,7 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 	return nil
 }
 
-// LastCount returns the latest count; zero if nobody has voted.
+// LastCount returns the latest count that the witness has confirmed, or the zero value if there is none.
 func (s State) LastCount() Count {
 	if len(s.Counts) == 0 {
 		return Count{}
@@ -99,7 +99,7 @@ func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact
 	return Fact{WaitsFor: waitsFor}
 }
 
-// Confirmed returns the counts as the documents state them. listing are the stages that publish a ballot's day or candidates.
+// Confirmed returns the confirmed counts for printed documents. Each Listed is when one of the stages in listing last ended before it.
 func (s State) Confirmed(listing ...string) (all []Confirmed) {
 	for _, c := range s.Counts {
 		all = append(all, Confirmed{Counted: c.Counted, At: c.At, Tally: c.Tally, Listed: s.passedBefore(c.Index, listing)})

@@ -48,7 +48,7 @@ func (f Form) ElectionForm(community string) election.Form {
 	return election.Form{Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
 }
 
-// PartyForm returns the application of the election of one community's Party organisation; nil: it has none now.
+// PartyForm returns the application for one community's Party election, or nil if the programme renews only the committees.
 func (f Form) PartyForm(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
@@ -114,7 +114,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return all, err
 }
 
-// checkOwnCommunities refuses the communities of other streets, in one finding.
+// checkOwnCommunities returns one blocking finding if a new filing has communities outside the filer's street. names are their names.
 func (i intake) checkOwnCommunities(ctx context.Context, form Form, names []string, who procedure.Filer) ([]procedure.Finding, error) {
 	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
 	var others []string
@@ -147,7 +147,8 @@ func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedu
 // partyFields maps the fields of a Party election's form to the fields of this form that supply them.
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
-// mapFindings moves one community's findings to this form's fields, and adds its name to those about the community.
+// mapFindings returns a copy of one community's findings with their fields renamed by fields. Findings on "community" move to
+// "communities" and begin with community, its name.
 func mapFindings(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
 	out := slices.Clone(findings)
 	for i, f := range out {

@@ -53,6 +53,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	return k.Findings
 }
 
+// checkDefence adds findings on the stage Defence: the length of the member's statement, and the street's verified number of voters.
 func (k *checker) checkDefence() {
 	if utf8.RuneCountInString(k.Defence) > 2000 {
 		k.Block("form.required", "defence", "申辩意见最多 2000 字")
@@ -61,6 +62,7 @@ func (k *checker) checkDefence() {
 	k.warnIfUnverified()
 }
 
+// checkRepeatedVote adds findings unless the repeated vote is after today and has valid polling hours.
 func (k *checker) checkRepeatedVote() {
 	if !k.Next.After(k.Today) {
 		k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
@@ -68,6 +70,7 @@ func (k *checker) checkRepeatedVote() {
 	k.Findings = append(k.Findings, election.CheckHours(k.Hours)...)
 }
 
+// checkFiling adds findings on a new recall's day of receipt, reasons, signatures, named members, member count and number of voters.
 func (k *checker) checkFiling() {
 	switch {
 	case k.Received.IsZero() || k.Received.After(k.Today):
@@ -84,7 +87,7 @@ func (k *checker) checkFiling() {
 	k.checkVerifiedVoters()
 }
 
-// checkVerifiedVoters compares the street's figure of those who may vote with the last roll.
+// checkVerifiedVoters blocks a street-verified number of voters that is out of range, and warns if it differs from the last roll.
 func (k *checker) checkVerifiedVoters() {
 	switch {
 	case k.Verified < 0 || k.Verified > 1_000_000:
@@ -94,7 +97,7 @@ func (k *checker) checkVerifiedVoters() {
 	}
 }
 
-// warnIfUnverified asks the street to enter the figure itself where the petition says that the last roll is out of date.
+// warnIfUnverified adds a Doubt if the petition says that the last roll is out of date, and the street has verified no number of voters.
 func (k *checker) warnIfUnverified() {
 	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
 		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
@@ -118,7 +121,7 @@ func (k *checker) checkVoters() {
 	}
 }
 
-// checkPetition measures the signatures against those who could have signed (art. 20).
+// checkPetition blocks a petition signed by too small a share of its group (art. 20), and warns if no roll confirms the group's size.
 func (k *checker) checkPetition() {
 	if k.By.Label() == "" {
 		k.Block("form.required", "by", "请选择由谁联名")
@@ -138,6 +141,7 @@ func (k *checker) checkPetition() {
 	}
 }
 
+// checkPeople adds findings unless each person to be recalled is named once, holds the stated office, and no earlier recall bars it.
 func (k *checker) checkPeople() {
 	if len(k.People) == 0 {
 		k.Block("form.required", "people", "请填写被提出罢免的成员")

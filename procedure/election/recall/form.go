@@ -45,7 +45,7 @@ type Person struct {
 	Office rules.Office `json:"office"`
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form strictly, and includes in Stations those that incidents have added.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Stations = f.AllStations(f.Stations)
@@ -83,7 +83,7 @@ func (f Form) describePeople() string {
 	return strings.Join(procedure.Map(f.People, func(p Person) string { return p.Office.Label() + p.Name }), "、")
 }
 
-// readElection returns the vote on the recall and its polling stations.
+// readElection parses a recall's form and returns the terms of its ballot and its polling stations.
 func readElection(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -113,7 +113,7 @@ type Facts struct {
 	Decided *election.Decided `json:"decided,omitempty"`
 }
 
-// Facts returns what the workflow decides on.
+// Facts returns the part of the form that the workflow decides on. community and street are the names of the community and street office.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	latest := f.lastVotingDay(figures)
 	facts := Facts{Title: community + "居民委员会成员罢免", Community: f.Community, Name: community, Street: street, Serving: f.Serving,

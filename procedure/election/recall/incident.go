@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure/election/committee"
 )
 
-// incidentStages returns an election's incident stages with the members concerned recused, and without WaitNextBallot.
+// incidentStages adapts an election's station incident stages to a recall: it recuses the members to be recalled, and removes
+// WaitNextBallot from the stages during which an incident can be decided.
 func incidentStages() []procedure.Stage {
 	stages := election.IncidentStages()
 	for i, s := range stages {
@@ -22,6 +23,7 @@ func incidentStages() []procedure.Stage {
 	return stages
 }
 
+// polling returns the part of the form that decisions about polling stations read.
 func (f Form) polling() election.Polling {
 	return election.Polling{Incidents: f.Incidents, Mode: f.Mode, Voters: f.Voters, Hours: f.Hours, Stations: f.Stations}
 }

@@ -38,8 +38,8 @@ func pollingHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// Check validates the form at its stage against the current committee, which it claims, and against earlier recalls. For a new
-// filing it also checks that the filer is the community or its street, and plans the timetable.
+// Check validates the form at its stage against earlier recalls and the committee, on which it declares a procedure.Claim, and proposes
+// values. For a new filing it also checks that the filer is the community or its street, and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
@@ -68,7 +68,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// proposeFiling proposes the size of the committee, and of the group whose members have signed.
+// proposeFiling returns suggested values for the filing's empty fields: the member count, and the size of the group that signed.
 func proposeFiling(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
 	if c.Committee.Known() && f.Serving == 0 {
@@ -80,7 +80,7 @@ func proposeFiling(f Form, c committee.Context) map[string]any {
 	return all
 }
 
-// proposeCall proposes who votes and how many they are, as at the last election.
+// proposeCall returns suggested values for the empty fields of the stage Call: the last election's mode, and the known number of voters.
 func proposeCall(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
 	if c.Committee.Known() && f.Mode == "" {
@@ -225,6 +225,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: f.noticeBody(n, s)}, err
 }
 
+// noticeBody returns the names and details that follow the text of notice n, or nil if it has none.
 func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	if election.IsIncident(n.What) {
 		return f.polling().NoticeBody(n, s.State)

@@ -128,7 +128,7 @@ func (k *checker) findElection(ctx context.Context) (*election.Held, electing.Ru
 	return nil, nil, nil
 }
 
-// checkAppeal checks a request for review: it goes one level up, once, and in time.
+// checkAppeal blocks a request for review (复核) unless the district files it in time, for a decided complaint that has had no review.
 func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
 	if k.who.Actor.Role != procedure.GovernmentOffice {
 		k.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
@@ -174,7 +174,8 @@ func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) err
 	return err
 }
 
-// checkAnnulment checks what is declared void, and derives who loses a seat and where the repeated election begins.
+// checkAnnulment adds findings on an annulment's scope, ground and reason, and proposes values for empty fields. It sets k.derived to
+// the winners who lose their seats and the step at which the repeated election begins.
 func (k *checker) checkAnnulment(ctx context.Context) error {
 	held, rulings, err := k.findElection(ctx)
 	if err != nil || held == nil {
@@ -256,7 +257,7 @@ func namesWhere(members []election.Member, keep func(election.Member) bool) []st
 	return all
 }
 
-// resolveUnseated checks the scope and returns the winners who lose their seats, as the result spells them.
+// resolveUnseated returns the names of those in seated who lose their seats. It blocks offices or winners that do not match the result.
 func (k *checker) resolveUnseated(seated []election.Member) []string {
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	switch k.Scope {

@@ -113,7 +113,7 @@ func (f Facts) Level() Level {
 // WhollyVoid reports whether nothing of the election stands.
 func (f Facts) WhollyVoid() bool { return f.Scope == electing.Whole }
 
-// Finding returns what was declared void, as a clause.
+// Finding returns a Chinese clause that says what was declared void. It is unrelated to procedure.Finding.
 func (f Facts) Finding() string {
 	switch f.Scope {
 	case electing.Whole:

@@ -128,6 +128,7 @@ func governmentName(ctx context.Context, units procedure.Units, district string)
 	return names[0] + "人民政府", nil
 }
 
+// decidedByDistrict reports whether the district, not the street, is the deciding authority of a case, even if it has not decided yet.
 func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return s.District, err

@@ -137,7 +137,7 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	return procedure.Check{Findings: found, Plan: t.Plan}, t.Err
 }
 
-// checkCommunity compares a request with the term and the running cases of one community.
+// checkCommunity adds to found the conflicts of request f with one community's term, pending postponements and running elections.
 func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings, f Request, code, name string) error {
 	ends, err := i.TermEnds(ctx, code)
 	if err != nil {
@@ -179,13 +179,12 @@ type runningElection struct {
 	number  string
 	kind    procedure.Kind
 	day     calendar.Date
-	repeats bool // it repeats a void election
-	voted   bool // it has a winner
-	// polling: a ballot is open.
-	polling bool
+	repeats bool // the election repeats a void one
+	voted   bool // the election has a winner
+	polling bool // a ballot is open
 }
 
-// whyTooLate says why an election cannot follow a postponement; empty: it can.
+// whyTooLate returns the Chinese reason why the election can no longer be postponed, or "" if it still can.
 func (r runningElection) whyTooLate() string {
 	switch {
 	case r.voted:
@@ -222,7 +221,7 @@ func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ t
 }
 
 // listRunningElections returns a community's open committee elections, and its open Party elections whose meeting has not been
-// held. It claims the community's committee.
+// held. It declares a procedure.Claim on the community's committee.
 func (i postponer) listRunningElections(ctx context.Context, community string) (all []runningElection, err error) {
 	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
 	if err != nil {

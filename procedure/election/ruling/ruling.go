@@ -120,6 +120,7 @@ func Annulments() procedure.Procedure {
 	return p
 }
 
+// baseProcedure returns the settings that the procedures for complaints and annulments share.
 func baseProcedure() procedure.Procedure {
 	return procedure.Procedure{Version: 1, Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.GovernmentOffice},
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice}, Pauses: procedure.GovernmentOffice,

@@ -32,6 +32,7 @@ type checker struct {
 	derived map[string]any // the values that are stored with the answer
 }
 
+// blockOnRuleError adds any non-nil error as a blocking finding at field. A rules.Error keeps its own code.
 func (k *checker) blockOnRuleError(field string, err error) {
 	if own, ok := errors.AsType[*rules.Error](err); ok {
 		k.Block(own.Code, field, "%s", own.Text)
@@ -177,7 +178,7 @@ func (k *checker) noticeProposals() map[string]any {
 	return map[string]any{"last": k.earliestClosing(k.Today)}
 }
 
-// checkNotice checks the closing day of the call against the minimum period and the projects' start, and derives "served".
+// checkNotice checks the call's closing day against the minimum period and the projects' start, and sets the form field "served".
 func (k *checker) checkNotice() {
 	k.derived = map[string]any{"served": k.Served}
 	first := k.earliestClosing(k.Today)
@@ -193,6 +194,7 @@ func (k *checker) checkNotice() {
 	k.Findings[len(k.Findings)-1].Earliest = first.String()
 }
 
+// checkClosingBeforeProjects blocks a closing day (last) that is not before the projects' start, and checks the projects' dates.
 func (k *checker) checkClosingBeforeProjects(last calendar.Date) {
 	if !last.Before(k.form.From) {
 		k.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())

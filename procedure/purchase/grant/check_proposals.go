@@ -19,7 +19,7 @@ func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Conte
 	return err
 }
 
-// checkScreening checks that every online proposal is registered as submitted, and that each rejection has a reason.
+// checkScreening checks each proposal's name, title, amount and reason for rejection, and that all online ones are registered.
 func (k *checker) checkScreening() {
 	firms := k.form.firms()
 	for i, p := range k.form.Proposals {
@@ -53,7 +53,7 @@ func (k *checker) checkScreening() {
 	}
 }
 
-// loadScreened reads the proposals as they were handed in, and as the screening has registered them.
+// loadScreened sets c.Screened to the proposals in the stored form, and c.Offered to those that were submitted online.
 func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Context) error {
 	stored, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
 	if err != nil || stored == nil {
@@ -63,7 +63,7 @@ func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Cont
 	return i.loadOffered(ctx, f, number, c)
 }
 
-// checkReview checks the number of experts, their conflicts of interest, and that their score sheets are complete.
+// checkReview repeats the screening's checks, then checks the experts' number and conflicts, signs of collusion and score sheets.
 func (k *checker) checkReview() {
 	k.checkScreening() // an objection may have changed who passes
 	k.checkUnchangedSinceScreening()
@@ -201,7 +201,7 @@ func (k *checker) codeOf(p Proposal) string {
 	return code
 }
 
-// checkUnchangedSinceScreening lets the review change only which proposals pass. Online ones must match their offer instead.
+// checkUnchangedSinceScreening blocks a change in the list of applicants, or in the title or amount of a proposal on paper.
 func (k *checker) checkUnchangedSinceScreening() {
 	f := k.form
 	if len(k.Screened) > 0 && len(k.Screened) != len(f.Proposals) {
@@ -217,4 +217,5 @@ func (k *checker) checkUnchangedSinceScreening() {
 	}
 }
 
+// areTied reports whether two proposals have the same displayed score and ask for the same amount.
 func areTied(a, b rules.Scored) bool { return a.TotalShown == b.TotalShown && a.Fen == b.Fen }

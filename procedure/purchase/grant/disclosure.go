@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// AwardID identifies the grant to a place of a call's ranking.
+// AwardID returns the open-data id of the grant for the proposal at a place, from 1, in the ranking of the call with that number.
 func AwardID(call string, place int) string { return fmt.Sprintf("%s-p%d", call, place) }
 
 // Disclose returns the open data of the call's notices. The proposed list is not an award, because objections may change it.

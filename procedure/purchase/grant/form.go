@@ -107,7 +107,7 @@ func (f Form) Communities() (codes []string) {
 	return codes
 }
 
-// Facts returns what the workflow decides on. places are the names of the communities.
+// Facts returns the form's values that the workflow decides on. street and places are the names of the street and communities.
 func (f Form) Facts(street string, places []string) Facts {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last, Expected: f.Expected, Budget: f.Budget}
 	for _, p := range f.Proposals {
@@ -122,8 +122,8 @@ func (f Form) Facts(street string, places []string) Facts {
 	return facts
 }
 
-// NextReserve returns the place of the first reserve proposal not in taken, or 0 if there is none or it asks for more than left
-// fen: a better proposal is never passed over.
+// NextReserve returns the rank, from 1, of the best reserve proposal whose rank is not in taken. It returns 0 if there is none,
+// or if that proposal asks for more than left, the remaining budget in fen: a better proposal is never passed over.
 func (f Facts) NextReserve(left int64, taken map[int]bool) int {
 	for i, r := range f.Ranking {
 		if !r.Reserve || taken[i+1] {
@@ -143,7 +143,7 @@ func (f Form) firms() []identity.Firm {
 	return procedure.Map(f.Proposals, Proposal.firm)
 }
 
-// label names the organisation of a proposal on sheets and lists: with its credit code where another has the same name.
+// label returns the name of a proposal's organisation, followed by its credit code if another organisation has the same name.
 func (f Form) label(p Proposal) string {
 	if p.Code != "" && slices.ContainsFunc(f.Proposals, func(o Proposal) bool { return o.Code != p.Code && identity.SameName(o.Name, p.Name) }) {
 		return p.Name + "（" + p.Code + "）"
@@ -189,6 +189,7 @@ func (f Form) passedOffers() (offers []rules.Offer, names []string) {
 	return offers, names
 }
 
+// rankProposals ranks the proposals that passed the screening by the judges' average marks. It returns nil if none passed.
 func (f Form) rankProposals() ([]rules.Scored, error) {
 	offers, names := f.passedOffers()
 	if len(offers) == 0 { // objections have struck them all
@@ -206,7 +207,7 @@ func (f Form) rankProposals() ([]rules.Scored, error) {
 	return s.Rank(offers, points)
 }
 
-// allocateBudget grants the budget down the ranking. Unfunded proposals that reach the score pass are in reserve.
+// allocateBudget funds proposals in rank order until the budget is too small. Those scoring below pass are rejected, not reserves.
 func (f Form) allocateBudget(ranked []rules.Scored, pass int64) []Grant {
 	list := make([]Grant, len(ranked))
 	for i, fen := range rules.Spread(ranked, f.Budget, pass) {

@@ -43,7 +43,8 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
 }
 
-// Check validates a form at the filer's stage. For a new filing it also proposes the last contact and adds the timetable.
+// Check validates a form at the filer's stage. For a new filing it also suggests the unit's last contact person, adds the
+// timetable, and warns if the projects would begin before the grants are published.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
 	var err error
@@ -120,7 +121,7 @@ func listOnlineProposals(ctx context.Context, i Records, f Form, number string) 
 	return all, nil
 }
 
-// buildTimetable schedules the stages up to the list of grants, each taking its full period.
+// buildTimetable returns the call's schedule from now until the grants are published, if each stage takes its full period.
 func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now

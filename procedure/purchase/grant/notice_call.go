@@ -43,6 +43,7 @@ func (f Form) termLine() blocks.Body {
 	return blocks.Pair("项目时间", f.From.Long()+"至 "+f.Until.Long())
 }
 
+// scoringLine returns the notice's row that lists the scoring criteria and pass, the lowest score that can be funded.
 func (f Form) scoringLine(pass int64) blocks.Body {
 	var criteria []string
 	for _, c := range f.Criteria {

@@ -38,7 +38,7 @@ func (f Form) Standings() purchasing.Standings {
 	return s
 }
 
-// countedSheets are the sheets with organisations named by their labels. Those on a proposal that has dropped out since do not count.
+// countedSheets returns the score sheets with Bidder set to the proposal's label, except those of proposals that have not passed.
 func (f Form) countedSheets() (counted []purchasing.Sheet) {
 	for _, s := range f.Sheets {
 		p, known := f.findProposal(s.Bidder)

@@ -47,7 +47,7 @@ type BookedMilestone struct {
 	Judged           time.Time      // when an item was last judged
 	Advance          bool           // paid without an acceptance
 	Stopped          bool           // an item was given up unaccepted
-	Asked, Satisfied int64          // people who took part in the last acceptance
+	Asked, Satisfied int64          // how many users were consulted at the last acceptance, and how many were satisfied
 	Day              calendar.Date  // the day of the last acceptance
 	Group            []string       // the members of its acceptance group (验收小组); may be empty
 	Opinion          string         // the opinion of the service's users at that acceptance

@@ -20,7 +20,7 @@ type ConsortiumMember struct {
 	Unsigned bool `json:"unsigned,omitempty"`
 }
 
-// BidderName names a bidder wherever people read of it: a single firm by its name, a consortium as 联合体（甲、乙） with the lead first.
+// BidderName returns a bidder's display name: name for a single firm, and 联合体（甲、乙） for a consortium with members.
 func BidderName(name string, members []ConsortiumMember) string {
 	if len(members) == 0 {
 		return name
@@ -69,7 +69,7 @@ func CheckMembers(members []ConsortiumMember) error {
 	return nil
 }
 
-// MemberFirm identifies a member.
+// MemberFirm returns a consortium member's name and credit code as an identity.Firm.
 func MemberFirm(m ConsortiumMember) identity.Firm {
 	return identity.Firm{Name: m.Name, Code: m.Code}
 }

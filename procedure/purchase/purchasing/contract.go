@@ -61,7 +61,7 @@ type Settlement struct {
 	Says string
 }
 
-// BlockStage returns the settlement of a stage that cannot be answered yet. first is Settlement.First.
+// BlockStage returns a Settlement whose Conflict error says why a stage cannot be answered yet. first names what to do before.
 func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }

@@ -31,8 +31,8 @@ func UnrecordedCorrections(book *ContractBook, h procedure.History) []BookCorrec
 	})
 }
 
-// isQuotedBy reports whether an answer quotes the correction, in today's words or in others. An answer in other words must be later than
-// the entry: an earlier one may refer to a voided registration under the same number.
+// isQuotedBy reports whether an answer's note contains the correction's Text, or its Reference if the answer is later than the
+// entry: an earlier answer may refer to a voided registration under the same number.
 func (c BookCorrection) isQuotedBy(a procedure.TaskAnswer) bool {
 	return strings.Contains(a.Note, c.Text) || a.At.After(c.At) && strings.Contains(a.Note, c.Reference)
 }

@@ -102,7 +102,7 @@ type Posting struct {
 	Last   bool                // the case ends with this notice
 }
 
-// Postings returns the notices and the end of a case. filed is the form as it was filed.
+// Postings returns a case's notices, except repostings, and then its end if it is closed. filed is the form of those that have none.
 func Postings(filed []byte, h procedure.History) (all []Posting) {
 	for _, n := range h.Notices {
 		if n.Actor.User == "" { // an operator only posts one again
@@ -130,12 +130,12 @@ func ListChildren(h procedure.History, kind procedure.Kind) (numbers []string) {
 	return numbers
 }
 
-// Notice returns a notice with the posting's id, time, buyer, case and heading filled in.
+// Notice converts the posting to an open-data Notice with only id, time, buyer, case, heading and process (the round's id) set.
 func (p Posting) Notice(process string) Notice {
 	return Notice{ID: fmt.Sprintf("%s-%d", p.Case, p.Seq), At: p.At, Buyer: p.Signed, Case: p.Case, Heading: p.Title, Process: process}
 }
 
-// IsAborted reports whether a case has ended in a state other than by performing or terminating a contract.
+// IsAborted reports whether a case's final state is neither Completed nor Revoked (contract terminated). It is false for "".
 func IsAborted(state procedure.CaseState) bool {
 	return state != "" && state != procedure.Completed && state != procedure.Revoked
 }

@@ -37,7 +37,7 @@ type Dossier struct {
 	Remedy        *Remedy
 }
 
-// Act is the time, stage and round of something that a document records.
+// Act is the time, stage and round of a step that a printed document records, such as an opening, an award or a signing.
 type Act struct {
 	// At is the time of the act, or of the last event for a draft.
 	At    time.Time

@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// RequiredUpload reports whether the last task of a stage before an event required an attachment. Earlier releases generated no
-// documents, so that attachment is the stage's document.
+// RequiredUpload reports whether a stage's last task up to the event at, ignoring added signers, required an attachment. Earlier
+// releases generated no documents, so that attachment is the stage's document.
 func RequiredUpload(h procedure.History, stage string, at procedure.Moment) bool {
 	for _, task := range slices.Backward(h.Tasks) {
 		if task.Index <= at.Index && task.Stage == stage && task.Added == "" {

@@ -32,7 +32,7 @@ func ReadRecord[F, S any](ctx context.Context, cases procedure.Cases, number str
 	return r, nil
 }
 
-// RequireRecord is ReadRecord for a case that must exist.
+// RequireRecord reads a case and folds its events like ReadRecord, but returns a NotFound error if there is no such case.
 func RequireRecord[F, S any](ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error)) (*Record[F, S], error) {
 	r, err := ReadRecord[F](ctx, cases, number, fold)
 	if r == nil && err == nil {
@@ -101,7 +101,7 @@ func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, u
 	return procedure.Decode[F](raw)
 }
 
-// DraftAct returns the act of a stage that is still to be answered.
+// DraftAct returns the time and stage for a draft document of an unanswered stage. The time is that of the case's last event.
 func DraftAct(h procedure.History, stage string) Act {
 	return Act{At: h.Last.At, Draft: true, Stage: stage}
 }

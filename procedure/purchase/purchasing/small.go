@@ -89,8 +89,7 @@ type CaseReads interface {
 	procedure.Merges
 }
 
-// ClaimBuyer declares a claim on all that a unit and the units merged into it buy: their purchases of every kind, their contracts and
-// their vouchers. It returns those units.
+// ClaimBuyer calls ClaimPurchases for the unit buyer and for each unit merged into it, and returns the codes of all these units.
 func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string, error) {
 	merged, err := r.MergedInto(ctx, buyer)
 	if err != nil {
@@ -105,13 +104,13 @@ func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string
 	return units, nil
 }
 
-// ClaimPurchases declares a claim on one unit's purchases, contracts and vouchers, without the units merged into it.
+// ClaimPurchases takes an optimistic lock on one unit's purchases, contracts and vouchers: see procedure.DeclareClaim.
 func ClaimPurchases(ctx context.Context, unit string) error {
 	return procedure.DeclareClaim(ctx, "purchases/"+unit)
 }
 
-// ReadSmallCases claims the filer's unit and the units merged into it, and returns their open and completed small purchases other
-// than the filer's own case.
+// ReadSmallCases returns the open and completed small purchases of the filer's unit and the units merged into it, except the
+// filer's own case. It takes an optimistic lock on their purchases (ClaimBuyer).
 func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all SmallCases, err error) {
 	units, err := ClaimBuyer(ctx, r, who.Actor.Unit)
 	if err != nil {
@@ -142,7 +141,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 	return all, nil
 }
 
-// sumReductions returns by how much the accepted items of a case's contract fall short of their prices.
+// sumReductions returns the total price reduction on the judged items of a case's contract; 0 if its ledger is missing or damaged.
 func sumReductions(ctx context.Context, r Books, number string) (fen int64, err error) {
 	book, err := r.ContractBook(ctx, number)
 	if procedure.AsError(err) != nil { // a damaged book must not stop other purchases: the full price counts
@@ -159,8 +158,8 @@ func sumReductions(ctx context.Context, r Books, number string) (fen int64, err 
 	return fen, nil
 }
 
-// Bought returns the cases as the rule against splitting counts them: in the year in which they begin, and with what was paid or, until
-// then, the most that may be.
+// Bought converts the cases for the rule against splitting purchases. Each is dated on its first day, and counts with its final
+// amount less reductions or, while it is open, with the larger of the requested and the final amount.
 func (all SmallCases) Bought() []rules.Bought {
 	bought := make([]rules.Bought, len(all))
 	for i, c := range all {
@@ -173,7 +172,7 @@ func (all SmallCases) Bought() []rules.Bought {
 	return bought
 }
 
-// MergeSimilar returns a copy of all in which every item that resembles item is replaced by it, so that they add up.
+// MergeSimilar returns a copy of all in which each Item name that resembles item is set to item, so that the amounts add up.
 func MergeSimilar(all []rules.Bought, item string) []rules.Bought {
 	all = slices.Clone(all)
 	for i, b := range all {

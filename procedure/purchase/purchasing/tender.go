@@ -101,8 +101,7 @@ func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any
 // FinalCallStage is the amendment with which the buyer calls for final prices.
 const FinalCallStage = "final_prices"
 
-// SupplierActor returns the actor for a supplier whose letter becomes a case of the buying unit. No login can equal its
-// User.
+// SupplierActor returns the actor under which a supplier with a credit code files a letter at the buying unit. It is never a login.
 func SupplierActor(code, name, unit string) procedure.Actor {
 	return procedure.Actor{User: "@supplier-" + code, Name: name, Unit: unit, Role: procedure.Supplier}
 }

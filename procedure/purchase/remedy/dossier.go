@@ -57,7 +57,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	return d, err
 }
 
-// writtenReply returns the written reply to a 质疑, or its draft; nil: there is none.
+// writtenReply returns the reply to a 质疑, or its draft from unsent. It returns nil without a ruling, or if the reply was uploaded.
 func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 	for _, stage := range []string{Dismissal.Name, Answer.Name} {
 		if !s.IsStageOpen(stage) {

@@ -65,7 +65,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, t.Err
 }
 
-// proposeOnlyPurchase proposes the office's running purchase, if it has exactly one.
+// proposeOnlyPurchase returns a suggested value for the field purchase if the filer's office handles exactly one open purchase.
 func (i intake) proposeOnlyPurchase(ctx context.Context, who procedure.Filer) (map[string]any, error) {
 	merged, err := i.MergedInto(ctx, who.Actor.Unit)
 	if err != nil {
@@ -133,7 +133,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who proced
 	return nil
 }
 
-// warnOfUnfoundedComplaints warns that a supplier with repeated unfounded complaints belongs on the bad-conduct list.
+// warnOfUnfoundedComplaints warns that the supplier belongs on the bad-conduct list if enough of its recent 投诉 were rejected.
 func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who procedure.Filer) error {
 	pack, _, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
@@ -152,7 +152,8 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who p
 	return err
 }
 
-// checkChallengeInTime blocks a 质疑 that is too early or too late, and warns of one from a supplier that did not bid.
+// checkChallengeInTime blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier did not bid,
+// or if the contract was signed after the letter was received.
 func (i intake) checkChallengeInTime(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
@@ -183,7 +184,7 @@ func (i intake) checkChallengeInTime(ctx context.Context, k *checker, r *purchas
 	return nil
 }
 
-// checkComplaintFollowsChallenge blocks a 投诉 without a preceding 质疑, and one that is too early or too late.
+// checkComplaintFollowsChallenge blocks a 投诉 that is untimely or follows no 质疑, and warns if the 质疑 was another supplier's.
 func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	first, err := i.Filed(ctx, f.Challenge)

@@ -38,7 +38,7 @@ func (i intake) checkChallengedCase(ctx context.Context, k *checker, r *purchase
 	return err
 }
 
-// sameProjectHint advises entering the challenged case's number if named belongs to the same project; otherwise empty.
+// sameProjectHint returns advice to enter the case number challenged instead of named if both belong to one purchase; otherwise "".
 func (i intake) sameProjectHint(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
 		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)

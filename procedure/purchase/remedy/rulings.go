@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NameSubject returns the registration's warnings as the subject of a 质疑's tasks, since no user has seen those of a letter that
-// came online.
+// NameSubject returns as the subject of a 质疑's tasks the warnings that the supplier did not bid or that the contract was signed
+// meanwhile, or "". No user has seen these warnings if the letter came online.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
@@ -38,7 +38,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return strings.Join(said, "；"), nil
 }
 
-// RefusedAnswers refuses the rulings that the purchase cannot carry out in its present state, such as a new award during performance.
+// RefusedAnswers returns an error for each ruling that the purchase's state rules out, such as a new award during performance.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
@@ -68,7 +68,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return refused, nil
 }
 
-// readPurchase reads a purchase. A divided one counts as Serving once all lots are; someServed reports that one is.
+// readPurchase reads a purchase. With lots, State.Serving means that all lots are in performance, and someServed that at least one is.
 func (i intake) readPurchase(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
 	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {

@@ -61,7 +61,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// applicationProposals proposes today's date, and the item and budget line of the street's last purchase of the same thing.
+// applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching earlier purchase.
 func (k *checker) applicationProposals() map[string]any {
 	f := k.form
 	proposed := map[string]any{"from": k.Today}
@@ -150,7 +150,7 @@ func (k *checker) checkSupplierName(field, name string) {
 	}
 }
 
-// checkAmount reports whether a sum is valid, and blocks it otherwise.
+// checkAmount reports whether fen is a valid amount, and otherwise adds a blocking finding on field, whose label is name.
 func (k *checker) checkAmount(field, name string, fen int64) bool {
 	switch {
 	case fen == 0:
@@ -163,7 +163,8 @@ func (k *checker) checkAmount(field, name string, fen int64) bool {
 	return false
 }
 
-// checkDates limits a purchase's length to the rule pack's term, and its start to as many months around the filing.
+// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's term in months. It also blocks
+// a start more than that term before the filing or after today.
 func (k *checker) checkDates() {
 	f, months := k.form, int(k.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
@@ -179,7 +180,7 @@ func (k *checker) checkDates() {
 	}
 }
 
-// checkStartAfterFiling blocks a start before the filing if the tier requires a contract, and otherwise warns of it.
+// checkStartAfterFiling warns of a start before the filing. If the tier requires a contract, it blocks that, and a missing end date.
 func (k *checker) checkStartAfterFiling(t Tier) {
 	f := k.form
 	switch {
@@ -289,7 +290,7 @@ func (k *checker) checkQuoteCount(t Tier) {
 // shortestReason is in characters.
 const shortestReason = 4
 
-// isReason reports whether a text can be a reason. A word such as 无 is none.
+// isReason reports whether a text is long enough for a reason (shortestReason) and is no placeholder such as 无.
 func isReason(text string) bool {
 	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason && !identity.IsPlaceholderName(text)
 }

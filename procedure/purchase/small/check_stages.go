@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// checkPastDay reports whether a day is given and not in the future, and blocks it otherwise.
+// checkPastDay reports whether day is set and not after today, and otherwise adds a blocking finding on field, whose label is name.
 func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	switch {
 	case day.IsZero():
@@ -49,7 +49,7 @@ func (k *checker) acceptanceProposals() map[string]any {
 	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
-// checkAcceptance checks the day of the acceptance and the final amount, and derives the text that compares it with the approved one.
+// checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields that no longer apply.
 func (k *checker) checkAcceptance() {
 	f := k.form
 	k.derived["signed_on"] = nil // left by a signing that was taken back
@@ -79,7 +79,8 @@ func (k *checker) checkAcceptance() {
 	}
 }
 
-// checkOverrun checks a final amount above the approved one, and describes the approvals it needs; empty at the purchase limit.
+// checkOverrun checks a final amount above the approved one, and returns a text that names the approvals needed. If the year's
+// total reaches the purchase limit, it blocks the form and returns "".
 func (k *checker) checkOverrun() string {
 	f := k.form
 	t, _ := k.totalOf(f, f.Final) // item and day were valid when they were stored

@@ -64,7 +64,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 }
 
-// RefusedAnswers refuses the answers to Performance that contradict the contract ledger.
+// RefusedAnswers returns an error for each answer to the stage Performance that contradicts the contract ledger.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Performance.Name {
 		return nil, nil

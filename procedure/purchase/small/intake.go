@@ -25,7 +25,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// loadContext claims the buyer, and reads what a form is validated against at the filer's stage.
+// loadContext reads what a form is validated against at the filer's stage, and takes an optimistic lock on the unit's purchases.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
 	if c.Pack, err = who.Load(purchase.PackID); err != nil {
@@ -51,7 +51,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, err
 }
 
-// Check validates a form at the filer's stage, and adds the timetable for a new filing. It claims the buyer.
+// Check validates a form at the filer's stage, adds a new filing's timetable, and optimistically locks the unit's purchases.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
@@ -64,7 +64,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// buildTimetable schedules the steps before the purchase, each taking its full period.
+// buildTimetable schedules approvals, display and signing at their full periods. It returns nil for an invalid or over-limit total.
 func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	total, wrong := c.totalOf(f, f.Amount)
 	if wrong != nil || total.overLimit { // the findings say so
@@ -92,7 +92,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	return t.Plan, t.Err
 }
 
-// File returns the filing, with the form's tier, and the title.
+// File returns the filing, with the tier of the year's total, and the title. It takes an optimistic lock on the unit's purchases.
 func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	c, err := i.loadContext(ctx, f, who, now)
 	if err != nil {
@@ -119,14 +119,14 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Facts: map[string]any{"accepted_on": s.Day, "overrun": false}, Text: "验收合格，实际金额不超过批准的"}, nil
 }
 
-// Purchases claims the filer's unit, and lists its small purchases that count against splitting.
+// Purchases returns the unit's other small purchases for the rule against splitting, and takes an optimistic lock on them.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	return all.Bought(), err
 }
 
-// CaseWithVoucher returns the number of the unit's other small purchase that was paid with a voucher in a year, or "". Vouchers are
-// numbered anew each year. It claims the filer's unit.
+// CaseWithVoucher returns the number of the unit's other small purchase that was paid with voucher in year, or "". Vouchers are
+// numbered anew each year. It takes an optimistic lock on the unit's purchases.
 func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	at := slices.IndexFunc(all, func(c purchasing.SmallCase) bool {

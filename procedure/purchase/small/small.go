@@ -123,7 +123,7 @@ var (
 		}}
 )
 
-// meetingOptions returns an approver's answers as those of a meeting. Each needs an opinion, which says what meeting it was.
+// meetingOptions returns copies of options whose labels begin with 会议 and that require an opinion, which names the meeting.
 func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	for _, o := range options {
 		o.Label, o.Opinion = "会议"+o.Label, true
@@ -132,7 +132,7 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	return all
 }
 
-// overrunStage returns the stage in which the holder of an approval decides on a final sum above the approved one.
+// overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above the approved one.
 func overrunStage(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
 	s.Name, s.Title, s.Does, s.Segment, s.Options = "overrun_"+s.Name, title, does, "购买和验收", options
 	s.Confirms = []string{purchasing.SmallAcceptance}

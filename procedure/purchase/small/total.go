@@ -21,7 +21,7 @@ type total struct {
 	overLimit bool
 }
 
-// totalOf adds the year's other purchases to a sum. It fails if the form has no valid item, day or sum yet.
+// totalOf returns fen plus the year's other purchases of f's item, with their tier. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
 	choice, err := rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}, c.Earlier, c.Pack.Limits())
 	return total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),

@@ -32,7 +32,7 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 @media print{body{margin:0}.doc .margin{display:none}}
 `
 
-// Write streams a file as a page. It stops at the first error of out.
+// Write streams a Word file to out as a complete HTML page. It stops at the first write error.
 func Write(out io.Writer, title string, file *docx.File) error {
 	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{}}
 	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
@@ -65,8 +65,8 @@ func (w *writer) write(texts ...string) {
 	}
 }
 
-// addRule adds a CSS rule once, with its name in place of every &, and returns the name. The name is a hash, so that several documents
-// can share a page of the console.
+// addRule adds css to the page once, with a generated name in place of every &, and returns that name. The name is a hash of
+// css, so that several documents can share a page of the console.
 func (w *writer) addRule(css string) (name string) {
 	h := fnv.New64a()
 	_, _ = io.WriteString(h, css)                  // a hash does not fail
@@ -188,7 +188,7 @@ func (w *writer) writeRun(r *docx.Node) {
 	w.write("</span>")
 }
 
-// symbolText returns the Unicode equivalent of a character of a symbol font. Forms use these for boxes and ticks.
+// symbolText returns the box, tick, cross or circle that a w:sym element stands for. Any unknown symbol becomes □.
 func symbolText(n *docx.Node) string {
 	code := strings.ToUpper(n.Attr("w:char"))
 	return cmp.Or(map[string]string{"52": "☑", "FE": "☑", "FC": "✓", "50": "✓", "FB": "✗", "A1": "○", "99": "○"}[code[max(0, len(code)-2):]], "□")

@@ -11,8 +11,8 @@ import (
 
 var boxAlignments = []string{"left", "center", "right"}
 
-// addPageRule adds the @page rule of a section and returns its name. Headers and footers become margin boxes, which hold text, page numbers
-// and one picture. Browsers know a first page only for the whole file.
+// addPageRule adds a section's CSS @page rule, with headers and footers as margin boxes, and returns its name. first marks the
+// file's first section; only that one gets a separate title page, because browsers know just one first page.
 func (w *writer) addPageRule(s docx.Section, first bool) string {
 	p := s.Page()
 	css := fmt.Sprintf("@page &{size:%s %s;margin:%s %s %s %s;%s}", pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), marginBoxes(s, false))
@@ -22,7 +22,8 @@ func (w *writer) addPageRule(s docx.Section, first bool) string {
 	return w.addRule(css)
 }
 
-// marginBoxes returns the CSS of all six margin boxes. An empty box stops the browser from printing its own title and address there.
+// marginBoxes returns a section's header and footer (the title page's if first) as six CSS margin boxes. It includes empty
+// boxes, which stop the browser from printing its own title and address.
 func marginBoxes(s docx.Section, first bool) (css string) {
 	for _, edge := range []docx.Attr{{Name: "w:hdr", Value: "top"}, {Name: "w:ftr", Value: "bottom"}} {
 		var root *docx.Node
@@ -81,7 +82,7 @@ func fillMarginBoxes(n *docx.Node, boxes *[3]marginBox, at int) {
 	}
 }
 
-// writeScreenMargins shows a section's header and footer once, because a screen has no pages.
+// writeScreenMargins writes the header and footer of a section's first page for the screen, which has no pages to repeat them on.
 func (w *writer) writeScreenMargins(s docx.Section) {
 	for _, m := range s.Margins {
 		if m.First != s.Props.On("w:titlePg") || strings.TrimSpace(docx.Text(m.Root)) == "" && m.Root.Find("a:blip") == nil {

@@ -107,7 +107,8 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 	}
 }
 
-// writeCell writes the content of a cell. In a row of exact height it is cut off as in Word, so that cards keep their places on the page.
+// writeCell writes the content of a cell that is width twips wide and spans so many rows. If height (w:trHeight) is exact, a
+// one-row cell is clipped as in Word, so that cards keep their places on the page.
 func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	if height.Attr("w:hRule") == "exact" && rows == 1 {
 		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
@@ -135,7 +136,7 @@ func rowStyle(props *docx.Node) string {
 	return css
 }
 
-// cellClass returns the class of a cell. edges says which of its sides lie on the table's edge, in the order of sides.
+// cellClass returns the CSS class for a table's and a cell's properties. edges marks the outer sides: top, right, bottom, left.
 func (w *writer) cellClass(table, cell *docx.Node, edges [4]bool) string {
 	key := classKey{props: cell, table: table}
 	for i, outer := range edges {

@@ -49,7 +49,7 @@ type cascade struct {
 	pitch  int
 }
 
-// styleChain returns a style, preceded by the styles that it is based on. An empty id means the default style of the type kind.
+// styleChain returns the style id, preceded by its base styles. An empty or unknown id means the default style of the type kind.
 func (c *cascade) styleChain(kind, id string) (styles []*Node) {
 	const maxChain = 12
 	for s := cmp.Or(c.styles[id], c.styles["default "+kind]); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {
@@ -68,7 +68,7 @@ func mergeStyleProps(name string, styles []*Node) *Node {
 	return Merge(layers...)
 }
 
-// setProps makes props the first child of n, in place of the old ones.
+// setProps makes props the first child of n, and removes n's other children of the same name.
 func setProps(n, props *Node) {
 	n.Kids = slices.Insert(slices.DeleteFunc(n.Kids, func(k *Node) bool { return k.Name == props.Name }), 0, props)
 }
@@ -128,7 +128,7 @@ func (c *cascade) runProps(own *Node, styles []*Node) *Node {
 	return props
 }
 
-// themeFont resolves a reference such as minorEastAsia.
+// themeFont returns the name of the font that the theme gives for a reference such as minorEastAsia, or "".
 func (c *cascade) themeFont(reference string) string {
 	if len(reference) < len("minor") {
 		return ""

@@ -51,7 +51,7 @@ func (n *Node) Add(kids ...*Node) *Node {
 	return n
 }
 
-// Child returns the descendant at a path of names, or nil. Like all readers it accepts a nil receiver.
+// Child returns the descendant at a path of names, taking the first match in Kids at each level, or nil. n may be nil.
 func (n *Node) Child(path ...string) *Node {
 	if n == nil || len(path) == 0 {
 		return n
@@ -64,7 +64,7 @@ func (n *Node) Child(path ...string) *Node {
 	return nil
 }
 
-// Children yields Kids and then More.
+// Children iterates over the direct children: those in n.Kids, then those that n.More generates. n may be nil.
 func (n *Node) Children(yield func(*Node) bool) {
 	if n == nil {
 		return
@@ -120,7 +120,7 @@ func (n *Node) Attr(name string) string {
 	return ""
 }
 
-// Int returns a numeric attribute, or 0. The range is limited, so that sums and products of a few values cannot overflow.
+// Int returns an attribute as an integer. It is 0 if missing, malformed or beyond ±2^26, so that arithmetic cannot overflow.
 func (n *Node) Int(name string) int {
 	const limit = 1 << 26
 	v, err := strconv.ParseFloat(n.Attr(name), 64)
@@ -150,7 +150,7 @@ func (n *Node) Unset(names ...string) {
 	n.Attrs = slices.DeleteFunc(slices.Clone(n.Attrs), func(a Attr) bool { return slices.Contains(names, a.Name) })
 }
 
-// Clone returns a deep copy, with the children of More among its Kids.
+// Clone copies the subtree, and stores the children that More generates in Kids. The copy shares Attrs and Image with n.
 func (n *Node) Clone() *Node {
 	if n == nil {
 		return nil
@@ -162,7 +162,7 @@ func (n *Node) Clone() *Node {
 	return c
 }
 
-// Run returns a run of text.
+// Run returns a Word text run (w:r) with the formatting props, which may be nil.
 func Run(props *Node, text string) *Node {
 	return New("w:r").Add(props, &Node{Name: "w:t", Text: text})
 }

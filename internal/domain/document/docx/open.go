@@ -173,7 +173,7 @@ func (r *reader) readXML(name string) (*Node, error) {
 	return parseXML(content)
 }
 
-// readPart returns a sanitised part and its relationships.
+// readPart returns the sanitised XML of the zip entry name and its relationships. The node is nil if the entry is missing.
 func (r *reader) readPart(name string) (*Node, targets, error) {
 	root, err := r.readXML(name)
 	if err != nil || root == nil {
@@ -266,7 +266,7 @@ func isMarginReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
-// readMargins reads a section's headers and footers. parts holds their part names, by reference element and page type.
+// readMargins reads a section's default headers and footers, and the first page's if titlePage. parts holds their zip entries.
 func (r *reader) readMargins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
 	for _, reference := range []string{"w:headerReference", "w:footerReference"} {
 		for _, pages := range []string{"default", "first"} {

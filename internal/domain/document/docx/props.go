@@ -22,8 +22,8 @@ var propertyOrder = map[string]string{
 	"w:tblCellMar": sides,
 }
 
-// Merge returns a set of properties, such as w:pPr, in which later layers override earlier ones. It changes no layer, and returns nil if
-// all are nil.
+// Merge combines property sets, such as w:pPr, so that later layers override earlier ones. It drops the properties that are not
+// in propertyOrder, changes no layer, and returns nil if all are nil.
 func Merge(layers ...*Node) (merged *Node) {
 	for _, layer := range layers {
 		if layer == nil {
@@ -93,7 +93,7 @@ func (s Section) Page() Page {
 // TextWidth is the width between the margins.
 func (p Page) TextWidth() int { return max(1, p.Width-p.Left-p.Right) }
 
-// FontSize returns the size of a paragraph's largest text in half points, or that of its mark if it has none.
+// FontSize returns a paragraph's largest font size in half points. It falls back on that of the paragraph mark, and then on 20.
 func FontSize(p *Node) (size int) {
 	for _, r := range p.Kids {
 		if r.Name == "w:r" {

@@ -15,7 +15,7 @@ var droppedElements = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:mo
 	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
 	w:commentReference w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
 
-// unsupportedContent returns the name of content that a preview could not show, or "".
+// unsupportedContent returns a Chinese name for n if it is content that a preview cannot show, such as a formula, and else "".
 func unsupportedContent(n *Node) string {
 	switch n.Name {
 	case "w:object", "w:altChunk", "w:subDoc", "w:control":
@@ -58,7 +58,7 @@ func (s *sanitiser) cleanChildren(n *Node) error {
 	return nil
 }
 
-// cleanElement returns the harmless nodes that replace an element.
+// cleanElement sanitises n in place and returns the nodes, possibly none, that replace it. It refuses unsupported content.
 func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	if what := unsupportedContent(n); what != "" {
 		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
@@ -135,7 +135,7 @@ func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 	return runs, nil
 }
 
-// pageField returns the simple field for the code of a page number or of the number of pages, else nil.
+// pageField returns a w:fldSimple element with the formatting props if the Word field code is PAGE or NUMPAGES, and else nil.
 func pageField(code string, props *Node) *Node {
 	words := strings.Fields(strings.ToUpper(code))
 	if len(words) == 0 || words[0] != "PAGE" && words[0] != "NUMPAGES" {

@@ -29,7 +29,7 @@ func Clean(upload []byte) ([]byte, error) {
 	return clean, file.checkSize()
 }
 
-// checkSize refuses a file beyond the limits. It stops at the first that is passed, and counts a shared node wherever it appears.
+// checkSize returns an error if the file exceeds an upload limit, such as maxParagraphs. A shared node counts at each use.
 func (f *File) checkSize() error {
 	roots := []*Node{f.Styles, f.Numbering, f.Fonts, f.Theme}
 	for _, s := range f.Sections {

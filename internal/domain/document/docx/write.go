@@ -74,7 +74,7 @@ type packedFile struct {
 	content []byte
 }
 
-// yieldBody yields the blocks of all sections. The properties of each but the last stand in a paragraph at its end.
+// yieldBody yields the paragraphs and tables of each section, then its w:sectPr. It adds the headers and footers to the package.
 func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	for i, s := range sections {
 		last := ""
@@ -98,8 +98,8 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	}
 }
 
-// addMargins adds the headers and footers of a section as parts, and returns the references to them. A missing one is written empty,
-// or Word would repeat that of the section before.
+// addHeadersAndFooters adds a section's headers and footers as parts, and returns the references to them. A missing one is
+// written empty, or Word would repeat that of the section before.
 func (p *packer) addMargins(s Section) (all []*Node) {
 	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
 		for _, pages := range []string{"default", "first"} {
@@ -159,7 +159,7 @@ func (p *packer) contentTypes() []byte {
 	return append(b, "</Types>"...)
 }
 
-// encode writes a part and returns its relationships to images.
+// encode writes root to out as an XML part, adds its images to the package, and returns the part's relationships to them.
 func (p *packer) encode(out io.Writer, root *Node) (targets, error) {
 	e := &encoder{packer: p, w: bufio.NewWriterSize(out, 32<<10)}
 	declared := &Node{Name: root.Name, Kids: root.Kids}
@@ -185,6 +185,7 @@ func (e *encoder) write(texts ...string) {
 	}
 }
 
+// writeNode writes n as XML and adds its images to the package. It drops a table without rows, and separates adjacent tables.
 func (e *encoder) writeNode(n *Node) {
 	if n.Name == "w:tbl" {
 		if n.Find("w:tr") == nil { // Word refuses a table without rows

@@ -141,7 +141,7 @@ func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 	return steps, nil
 }
 
-// resolve finds the field of a tag in the innermost scope that has it. An unknown name is noted, so that all can be refused at once.
+// resolve returns a step for t, with its field from the innermost scope that has it. An unknown name is added to c.unknown.
 func (c *compiler) resolve(t *tag) *step {
 	for up := range c.scopes {
 		for _, f := range c.scopes[len(c.scopes)-1-up] {
@@ -217,7 +217,7 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	return s, err
 }
 
-// missingFields names the required placeholders that the template does not print. Those inside a list count only if the list is used.
+// missingFields names the unprinted required placeholders, each prefixed with within. A list's own count only if it is used.
 func (c *compiler) missingFields(fields []*Field, within string) (names []string) {
 	var choices []string
 	for _, f := range fields {

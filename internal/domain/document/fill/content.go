@@ -22,7 +22,7 @@ func newInlinePicture(img Image, name string) *docx.Node {
 // listCounts holds the number of items so far in each numbered list, by level.
 type listCounts map[string]*[9]int
 
-// nextNumber returns the number of a list's next paragraph, such as （二）.
+// nextNumber counts one more paragraph of a list, restarts the deeper levels, and returns its number, such as （二）, or a bullet.
 func (c listCounts) nextNumber(item docx.ListItem) string {
 	if c[item.List] == nil {
 		c[item.List] = new([9]int)
@@ -44,6 +44,7 @@ func (c listCounts) nextNumber(item docx.ListItem) string {
 	return text + " "
 }
 
+// formatNumeral writes n in a Word numbering format (w:numFmt): 二, ②, b or B. It falls back to decimal digits.
 func formatNumeral(n int, format string) string {
 	switch {
 	case n < 1 || n > 99:

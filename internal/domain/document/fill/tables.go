@@ -48,7 +48,7 @@ func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func
 	return true
 }
 
-// splitCell yields one cell for each item. An empty list leaves one empty cell.
+// splitCell yields one cell for each list item, or one empty cell, and records their shares. It returns false if yield does.
 func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	if !hasValue(list) {
 		i := slices.IndexFunc(s.kids, isCell)

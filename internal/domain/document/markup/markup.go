@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// Compile returns the Word file of a template. Placeholders stay as they are written.
+// Compile converts the markup text of a built-in template to a Word file. Placeholders stay as they are written.
 func Compile(source string) (*docx.File, error) {
 	c := &compiler{page: options{}, body: docx.New("w:body")}
 	for i, line := range strings.Split(source, "\n") {
@@ -93,7 +93,7 @@ const (
 	millimetre = 1440 / 25.4
 )
 
-// parseNumber returns a value times a unit, or 0 if it is empty.
+// parseNumber returns the decimal value times unit, rounded, or 0 if value is empty. Any other text fails the compilation.
 func (c *compiler) parseNumber(value string, unit float64) int {
 	n, err := strconv.ParseFloat(cmp.Or(value, "0"), 64)
 	if err != nil {
@@ -102,7 +102,7 @@ func (c *compiler) parseNumber(value string, unit float64) int {
 	return int(n*unit + 0.5)
 }
 
-// pageLayout returns the page. The official one is that of GB/T 9704-2012: 156 by 225 mm of text, which hold 22 lines of 28 characters in 16 pt.
+// pageLayout returns the page size and margins. Option official follows GB/T 9704-2012: 156 by 225 mm, 22 lines of 28 characters.
 func (c *compiler) pageLayout() docx.Page {
 	margin := c.parseNumber(cmp.Or(c.page["margin"], "25"), millimetre)
 	p := docx.Page{Width: 11906, Height: 16838, Top: margin, Right: margin, Bottom: margin, Left: margin}

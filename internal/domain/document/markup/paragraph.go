@@ -11,7 +11,7 @@ import (
 
 const paragraphOptions = " left center right indent bold red size font before after line keep rule inset outset "
 
-// cutOptions splits a line into the options at its start and its text.
+// cutOptions splits a line into its leading [options] and its text. An option that known does not list fails the compilation.
 func (c *compiler) cutOptions(line, known string) (options, string) {
 	words, text, closed := strings.Cut(line, "]")
 	if !strings.HasPrefix(line, "[") || !closed {
@@ -20,7 +20,7 @@ func (c *compiler) cutOptions(line, known string) (options, string) {
 	return c.parseOptions(words[1:], known), strings.TrimLeft(text, " ")
 }
 
-// withDefaults returns the defaults overridden by o.
+// withDefaults returns the defaults overridden by o. An alignment or indent in o drops the default alignment, a size its line.
 func (o options) withDefaults(defaults options) options {
 	all := options{}
 	maps.Copy(all, defaults)

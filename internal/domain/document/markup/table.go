@@ -17,6 +17,7 @@ type table struct {
 	above   map[int]*docx.Node // the properties of the last cell that began in each column
 }
 
+// startTable opens c.table. words are the arguments of @table: the relative column widths, and options.
 func (c *compiler) startTable(words string) {
 	t := &table{above: map[int]*docx.Node{}}
 	var named []string
@@ -125,7 +126,8 @@ func (c *compiler) rowProps(o options) *docx.Node {
 	return props
 }
 
-// compileCell returns a table cell. Its later paragraphs inherit only the alignment from the options of the first.
+// compileCell returns a cell of span columns with a paragraph for each line; the text ^ merges it with the cell above. own are
+// the first line's options, of which later lines inherit only the alignment.
 func (c *compiler) compileCell(lines []string, own, defaults options, column, span int) *docx.Node {
 	t, width := c.table, 0
 	for _, w := range t.columns[column : column+span] {

@@ -52,6 +52,7 @@ func (k *scheduleCache) find(number string, seq int64, today calendar.Date, vers
 	return old.plannedElection, known && old.seq == seq && old.today == today && old.calendar == version
 }
 
+// put caches a case's schedule. It first empties the cache if that is full.
 func (k *scheduleCache) put(number string, e cachedSchedule) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -71,7 +72,7 @@ func (s *Service) listElectionCases(ctx context.Context, f record.CaseFilter) ([
 	return s.listAllCases(ctx, f)
 }
 
-// listAllCases reads all pages of the visible cases that match f. It returns none if f names no kind.
+// listAllCases reads all pages of the visible cases that match f. It returns none if f.Kinds is empty.
 func (s *Service) listAllCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
 	f.Limit = 200
 	if len(f.Kinds) == 0 {
@@ -223,7 +224,8 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	return p, nil
 }
 
-// summarizeSegments returns the state of each segment of the stage bar. A day without a stage joins the next step's segment.
+// summarizeSegments groups the planned steps in line by segment of the stage bar, and returns the state of each segment that has
+// any. A step without a stage joins the next step's segment.
 func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 	all := []ElectionPart{}
 	of := make([]string, len(line))

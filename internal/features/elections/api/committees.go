@@ -56,6 +56,7 @@ type unitInput struct {
 	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
 }
 
+// listCommittees returns statistics on the members of the current residents' committees in or below a unit.
 func (s *Service) listCommittees(ctx context.Context, in *unitInput) (*rest.Reply[Committees], error) {
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
@@ -70,8 +71,8 @@ type departure struct {
 	at         time.Time
 }
 
-// currentCommittees returns the last elected committee of each community in or below a unit, without the members who have since
-// been recalled or have left. cases are the elections there.
+// currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It omits void
+// elections, and members who were since recalled, unseated or have left. cases are the elections there.
 func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
 	gone, err := s.listDepartures(ctx, unit)

@@ -160,7 +160,7 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 	return blocked, nil
 }
 
-// lastCount returns the result of an election's last ballot, or nil before it is counted.
+// lastCount returns the summary of an election's last ballot and, as JSON, its full result with names; nil before the count.
 func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Counted, json.RawMessage, error) {
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
@@ -172,7 +172,7 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// checkPrecondition returns why an answer's precondition is not met, and where the user can meet it.
+// checkPrecondition returns why precondition on is not met (zero if it is), and a link to the page where the user can meet it.
 func (s *Service) checkPrecondition(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
@@ -318,7 +318,7 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 	return v
 }
 
-// markVoided unmarks the winners whose election was declared void in any of the ballots. v is nil before the count.
+// markVoided clears Elected, and adds a note to v.Text, for each winner whom any of the ballots has barred. v may be nil.
 func (v *CountedView) markVoided(ballots []count.Ballot) {
 	if v == nil {
 		return

@@ -133,7 +133,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	return rest.Answer(list), nil
 }
 
-// findProxies returns the agent who votes for v, and the voters for whom v votes. roll holds the namesakes of v.
+// findProxies returns who votes as proxy for v, and for whom v is the proxy. roll must index all voters who have v's name.
 func findProxies(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
 	means := func(name, no string) bool {
 		return slices.ContainsFunc(roll.Find(name, no), func(l electing.RollLine) bool { return l.No == v.No })
@@ -199,8 +199,8 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 	return b.CheckHandout(station, sheets)
 }
 
-// addAttendance adds the handouts by group to a ballot's view, and marks each agreed sheet that reports another number of ballot
-// papers. Nothing is compared if no handout was recorded.
+// addAttendance adds the handout counts to b, and notes on each agreed sheet if it reports another number of ballot papers issued.
+// Without any handouts it compares nothing, and adds nothing to a counted ballot.
 func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot) error {
 	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 || t.Came == 0 && b.Result != nil {

@@ -157,7 +157,7 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 	return page
 }
 
-// maskNames hides residents' given names in place, and reports whether body had any. A table's first row is its header.
+// maskNames masks, in place, body's name lists and all table cells below the header row, and reports whether there were any.
 func maskNames(body blocks.Body) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1

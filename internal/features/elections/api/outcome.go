@@ -64,7 +64,8 @@ type confirmedResults struct {
 	underWay bool
 }
 
-// loadConfirmedResults reads a case's confirmed ballots. A result is stored before, and logged after, the witness confirms it.
+// loadConfirmedResults returns the ballots whose results the witness has confirmed, and whether a further ballot has begun.
+// It asks the event log, because a result is stored before it is confirmed and logged only afterwards.
 func (s *Service) loadConfirmedResults(ctx context.Context, kind procedure.Procedure, number string) (a confirmedResults, err error) {
 	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
@@ -135,7 +136,7 @@ func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	return BallotOutcome{outcomeDecided, elected}
 }
 
-// mainBallot returns the last confirmed ballot on the whole list, and the ballots after it. ok is false if there is none.
+// mainBallot returns the last confirmed ballot that is neither a tie-break nor a second ballot, and the confirmed ones after it.
 func (a confirmedResults) mainBallot() (b count.Ballot, further []count.Ballot, ok bool) {
 	for i, b := range slices.Backward(a.ballots) {
 		if b.Tie == nil && !b.Election.Second {
@@ -153,8 +154,8 @@ const (
 	dayHeld    = "held"
 )
 
-// markSteps sets the states of the vote and of the later steps from the results. Dates and stages are not enough: the witness
-// also answers for a ballot that has failed, or that is counted again.
+// markSteps updates, in the schedule line, the states of the voting step and all later steps from the confirmed results. Dates and
+// stages are not enough: the witness also answers for a ballot that has failed, or that is counted again.
 func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
 	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
 	if at < 0 {
@@ -192,7 +193,7 @@ func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
 	}
 }
 
-// pendingState returns the state of an unfinished step that is planned for day.
+// pendingState returns "late", "today" or "coming" for an unfinished step that is planned for day.
 func pendingState(day, today calendar.Date) string {
 	switch {
 	case day.Before(today):

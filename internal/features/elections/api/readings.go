@@ -97,7 +97,7 @@ func describeReading(r count.Reading) string {
 	return text
 }
 
-// warnOfRepeatedEntries names each user who entered a sheet more than twice, which may be guessing the other's figures.
+// warnOfRepeatedEntries returns a warning for each user who entered a sheet more than twice, perhaps guessing the other's figures.
 func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 	for i, r := range readings {
 		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool { return o.Round == r.Round && o.Station == r.Station && o.user == r.user })

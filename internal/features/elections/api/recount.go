@@ -83,7 +83,7 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 	return nil
 }
 
-// confirmsCount reports whether a stage confirms the one that needs the count sheets.
+// confirmsCount reports whether the named stage confirms a counting stage, which is one whose answer requires the count sheets.
 func confirmsCount(kind procedure.Procedure, name string) bool {
 	stage, _ := kind.Stage(name)
 	return slices.ContainsFunc(stage.Confirms, func(confirmed string) bool {

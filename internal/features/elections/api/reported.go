@@ -43,8 +43,8 @@ func (s *Service) buildStatisticsSheet(ctx context.Context, cases []record.Case,
 	return all, nil
 }
 
-// voterCells returns two cells for each trait: the voters who have it, and those for whom it is unknown. Both are empty if it is
-// unknown for all.
+// voterCells returns two cells each for women, Party members and ethnic minorities: how many voters belong to the group, and for
+// how many that is unknown. Both cells are empty if it is unknown for all.
 func voterCells(c electorate.Composition) (cells []any) {
 	for _, f := range [][2]int{{c.Women, c.SexOpen}, {c.Party, c.PartyOpen}, {c.Minority, c.PeopleOpen}} {
 		if f[1] == c.Voters {

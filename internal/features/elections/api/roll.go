@@ -67,7 +67,7 @@ func (s *Service) loadFranchise(ctx context.Context, kase record.Case) (electing
 
 var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
 
-// loadRollAccess returns the rules of a visible case's roll and the user's rights to it.
+// loadRollAccess returns the rules of a visible case's roll and the user's rights to it. It refuses a case that has no roll.
 func (s *Service) loadRollAccess(ctx context.Context, number string) (f rollAccess, err error) {
 	if f.kase, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return f, err
@@ -163,6 +163,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	return rest.Answer(v), err
 }
 
+// duplicateViews converts voters who are on another community's roll too to their API form, with that community's name.
 func (s *Service) duplicateViews(ctx context.Context, found []electorate.Twice) ([]TwiceView, error) {
 	units, err := s.Access.Units(ctx)
 	views := make([]TwiceView, len(found))

@@ -70,7 +70,7 @@ type ElectorateReport struct {
 	Fingerprint string                     `json:"fingerprint"`
 }
 
-// loadRollReadOptions returns the parameters for reading a roll. The key is the district's, so that people match across rolls.
+// loadRollReadOptions returns the eligibility rules for importing a roll, and the district's key that matches people across rolls.
 func (s *Service) loadRollReadOptions(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
 	key, err := s.PeopleKey(ctx, "elections of "+f.place.District)
 	return electorate.Occasion{Day: f.rules.Day, Mode: f.rules.Mode, Months: f.rules.Months, Residence: f.rules.Residence, ResidenceLaw: f.rules.ResidenceLaw, Key: key}, err
@@ -78,7 +78,8 @@ func (s *Service) loadRollReadOptions(ctx context.Context, f rollAccess) (electo
 
 var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
 
-// readElectorate parses an uploaded roll, reusing the community's earlier answers about the same headings.
+// readElectorate parses an uploaded roll without storing it. answered is the JSON of the user's answers to the importer's questions;
+// the community's saved answers apply too. With add, the file extends the current roll instead of replacing it.
 func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
 	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
 	if err != nil {
@@ -130,8 +131,8 @@ func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInpu
 	return rest.Answer(v), err
 }
 
-// importElectorate stores an uploaded roll as a new version, provided that the user has accepted its report. It also saves
-// the user's answers about the file for the next import.
+// importElectorate stores an uploaded roll as a new version that replaces or extends the current one. The user must have accepted
+// the preview. It also saves the user's answers about the file for the next import.
 func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {

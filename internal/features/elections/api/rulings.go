@@ -22,7 +22,7 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 	return shown
 }
 
-// applyRulings removes from the result the winners whom a ruling has unseated. Their votes stay.
+// applyRulings removes the winners whom a ruling has unseated, keeping their votes, and updates b's outcome and result text.
 func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	v := b.Result
 	if v == nil {

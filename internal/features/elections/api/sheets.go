@@ -90,7 +90,7 @@ func (s *Service) findActor(ctx context.Context, kase record.Case, roles []proce
 	return by, enters, nil
 }
 
-// checkRecusal returns an error if the user is recused from the stage that requires work: the count sheets or the roll.
+// checkRecusal returns an error if the user is recused from the first stage that has the precondition work (sheets or roll).
 func (s *Service) checkRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
@@ -107,8 +107,8 @@ func (s *Service) isFreeOfRecusal(ctx context.Context, kase record.Case, work pr
 	return h.Why == "", err
 }
 
-// sheetView returns a station's count sheet as the user with the id who sees it. Until two entries agree it has only that
-// user's figures. enters is whether the user may enter sheets.
+// sheetView returns a station's count sheet as seen by the user with the id who: other people's figures are hidden until two entries
+// agree. enters is whether the user may enter sheets; mobile is the number of voters announced for a mobile box, or 0.
 func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
 	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
 	for _, e := range []*count.Entry{s.First, s.Second} {
@@ -186,7 +186,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	return rest.Answer(sheetView(sheet, 0, by.User, true)), nil
 }
 
-// resolveWriteIns finds the names under which the write-ins on a sheet of the n-th ballot are counted.
+// resolveWriteIns maps the write-ins with a bracketed remark on a sheet of ballot n to the names under which they are counted.
 func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
 	resolve := s.Hooks[kase.Kind].ResolveWriteIns
 	if resolve == nil {

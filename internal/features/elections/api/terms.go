@@ -99,7 +99,7 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	return rest.Answer(list), nil
 }
 
-// enterTerms stores the entered ends of terms, all or none.
+// enterTerms stores the last days of terms for communities that the user manages, all or none. An empty day removes the entry.
 func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*rest.Done, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

@@ -36,7 +36,8 @@ type StreetTotal struct {
 	Share     string `json:"share" doc:"rounded down to two places"`
 }
 
-// add adds an election to the totals. refilled is when the community's latest completed by-election began.
+// add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began; an election
+// counts as open if a ruling has voided a seat since then.
 func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.mainBallot()
@@ -59,6 +60,7 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 	t.Share = rules.PercentFloor(t.Took, t.Voters)
 }
 
+// electionTotals returns the outcomes and turnout of each community's latest full election, summed up by street.
 func (s *Service) electionTotals(ctx context.Context, in *unitInput) (*rest.Reply[ElectionTotals], error) {
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {

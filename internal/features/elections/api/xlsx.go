@@ -135,7 +135,8 @@ func (r ElectionRow) outcomeCells() []any {
 	return []any{label, notes}
 }
 
-// dayCells returns an election's row with each step in its column. It appends the columns of new steps to steps and heads.
+// dayCells returns an election's spreadsheet row with each step's date and state. steps and heads hold the step keys and headings
+// of the columns so far; dayCells appends to both for a step that has no column yet.
 func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
 	named := len(*heads) - len(*steps)
 	cells := []any{row.Case.Title, row.Case.Number, row.Day, row.Late}
@@ -158,8 +159,8 @@ func (f CommitteeFigures) cells() []any {
 	return []any{f.People, f.Women, f.Party, f.PartyOpen, f.Both, f.Elsewhere, f.HukouOpen}
 }
 
-// turnoutCells returns a row for each station whose sheet is agreed or left out, and a row of totals. The cell of handouts is
-// empty if none were recorded.
+// turnoutCells returns a ballot's turnout as spreadsheet rows: one for each station that is agreed or excluded from the count,
+// and one of totals. The cell of handouts is empty if none were recorded.
 func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance) [][]any {
 	about := []any{c.Title, c.Number, b.Day.String()}
 	noted := func(came int) any {
@@ -202,7 +203,7 @@ func blankIfZero(n int64) any {
 	return n
 }
 
-// countCells returns a row for each person who received votes in a ballot, or a single row if too few voters took part.
+// countCells returns a spreadsheet row for each person in a ballot's result, or a single row of ballot totals if it lists nobody.
 func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, rulings electing.Rulings) (rows [][]any) {
 	about := []any{c.Title, c.Number, b.Day, b.Title, b.Result.Issued, b.Result.Returned}
 	for _, o := range b.Result.Offices {

@@ -56,7 +56,7 @@ type Judged struct {
 	Changed bool `json:"changed,omitempty"`
 }
 
-// ForWitness returns the text that the witness is asked to confirm.
+// ForWitness returns the Chinese summary of the count for the witness to confirm, with warnings of void boxes and doubtful sheets.
 func (j Judged) ForWitness() string {
 	text := j.Text()
 	if j.Voided != "" {
@@ -71,7 +71,7 @@ func (j Judged) ForWitness() string {
 	return text
 }
 
-// OpenBallot builds the n-th ballot from the case's current form and stores it, so that its sheets can be entered.
+// OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its sheets can be entered.
 func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
@@ -117,7 +117,7 @@ func (c *Activities) findUnlistedWinners(ctx context.Context, number string, sea
 	return hooks.Unlisted(ctx, number, form, electedNames(seated))
 }
 
-// loadElection returns the election and the stations of a case's form. A settled roll overrides its number of voters.
+// loadElection reads election and stations from a case's form, under the legal figures. A settled roll gives the number of voters.
 func (c *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {
@@ -208,7 +208,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 
-// RecountBallot sets aside the sheets that the witness has chosen, or all, so that they are entered again.
+// RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to be entered again.
 func (c *Activities) RecountBallot(ctx context.Context, number string, n int) error {
 	return c.Store.SettleBallot(ctx, number, n, nil)
 }

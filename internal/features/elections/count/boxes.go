@@ -42,7 +42,7 @@ func (b Ballot) LatestDecision(station string, measures ...electing.Measure) ele
 	return electing.Incident{}
 }
 
-// Box returns a station's state, day and hours under the decisions in force.
+// Box returns the state of a station's ballot box under the decisions in force. Day and Hours are set only if a decision gave them.
 func (b Ballot) Box(station string) electing.BallotBox {
 	box, voting := electing.BallotBox{Name: station}, electing.BoxOpen
 	for _, i := range b.decisionsInForce(station) {
@@ -101,7 +101,7 @@ func (b Ballot) VoidStations() []string { return b.stationsInState(electing.BoxV
 
 func (b Ballot) isVoid(station string) bool { return b.Box(station).State == electing.BoxVoid }
 
-// SuspendedStations returns the stations that await a ruling.
+// SuspendedStations returns the stations whose poll is suspended until a further decision.
 func (b Ballot) SuspendedStations() []string { return b.stationsInState(electing.BoxSuspended) }
 
 // LastDay returns the last day on which a station of the ballot votes.

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// nextRunners returns the runners-up from whom the candidates of the ballot after result r are taken.
+// nextRunners returns the runners-up who supply the candidates if result r requires a second or a repeated ballot, or else nil.
 func (b Ballot) nextRunners(r Result) []rules.Runners {
 	b.Result = &r
 	switch {

@@ -79,8 +79,8 @@ type Held struct {
 	Sheets []Sheet
 }
 
-// Turnout returns how many ballot papers were issued and returned. During the count it covers only stations whose
-// sheets are agreed.
+// Turnout returns the ballot papers issued and returned, and how many stations are counted or void. Before the result it adds up
+// the agreed sheets that count, and the void boxes whose voters count as taking part.
 func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
@@ -126,13 +126,13 @@ type Sheet struct {
 	Kept bool `json:"kept,omitempty"`
 }
 
-// Agreed reports whether two people have entered the same.
+// Agreed reports whether two people have entered the sheet with the same figures.
 func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter adds one person's entry (double entry). It replaces that person's earlier entry; nobody can make both. A third
-// person's entry joins the one that it equals, and otherwise replaces the older.
+// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet, and a third
+// person unless e.Third is set; that entry is paired with the one that it equals, and otherwise replaces the older one.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	s.Kept = false
 	switch {
@@ -188,6 +188,7 @@ type figure struct {
 	n    int64
 }
 
+// figureValue returns the number that has the label what in list, or 0 if there is none.
 func figureValue(list []figure, what string) int64 {
 	i := slices.IndexFunc(list, func(f figure) bool { return f.what == what })
 	if i < 0 {
@@ -196,7 +197,7 @@ func figureValue(list []figure, what string) int64 {
 	return list[i].n
 }
 
-// listFigures returns all numbers of an entry, each with its label.
+// listFigures returns all numbers of an entry, each with its label. Names take their spelling from known, which learns new ones.
 func listFigures(e Entry, known spellings) []figure {
 	s := known.respellSheet(e.Count)
 	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
@@ -213,8 +214,8 @@ func listFigures(e Entry, known spellings) []figure {
 	return all
 }
 
-// CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, and its poll must
-// not be closed by an agreed count sheet or a result.
+// CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, be neither suspended nor
+// void, and its poll must not be closed by an agreed count sheet or a result.
 func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
 	if err := b.checkStation(station); err != nil {
 		return err
@@ -235,7 +236,7 @@ func (b Ballot) checkStation(station string) error {
 	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)
 }
 
-// Check validates a station's count sheet against this ballot.
+// Check refuses an unknown station, impossible figures and inadmissible write-ins. Figures that only void the ballot pass.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
 	if err := b.checkStation(station); err != nil {
 		return err
@@ -259,7 +260,7 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 	return nil
 }
 
-// CheckReady returns an error if a station is suspended, its sheet is missing, or its two entries differ.
+// CheckReady returns an error if a station is suspended, or lacks two equal entries of its sheet. Void boxes are skipped.
 func (b Ballot) CheckReady(sheets []Sheet) error {
 	for _, station := range b.Stations {
 		switch sheet := SheetAt(sheets, station.Name); {
@@ -277,7 +278,7 @@ func (b Ballot) CheckReady(sheets []Sheet) error {
 	return nil
 }
 
-// Next returns the follow-up ballot that this one's result requires.
+// Next builds the following ballot of the given kind, without its day. For Tied and Second, b must have a result.
 func (b Ballot) Next(kind Kind) Ballot {
 	next := Ballot{N: b.N + 1, Kind: kind, Election: b.Election, Stations: b.Stations}
 	switch kind {

@@ -21,6 +21,7 @@ type doubt struct{ fact, check string }
 
 type doubts []doubt
 
+// add appends a doubt: format and args describe the implausible fact, and check tells the user what to verify.
 func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }

@@ -38,7 +38,7 @@ func (known spellings) respell(name string) string {
 	return known[key]
 }
 
-// respellAll respells a list and removes duplicates.
+// respellAll returns the names in their known spellings, without duplicates. It records the names that are new.
 func (known spellings) respellAll(names []string) (out []string) {
 	for _, name := range names {
 		if name = known.respell(name); !slices.Contains(out, name) {
@@ -48,7 +48,7 @@ func (known spellings) respellAll(names []string) (out []string) {
 	return out
 }
 
-// respellSheet respells a count sheet and adds up the lines that are about one person.
+// respellSheet returns a copy of s with names in their known spellings and one person's lines added up. It records new names.
 func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 	s.Offices = slices.Clone(s.Offices)
 	for i, o := range s.Offices {
@@ -94,7 +94,7 @@ func (b Ballot) RemarkedWriteIns(s rules.CountSheet) (names []string) {
 	return names
 }
 
-// Renamed returns the entry with some names replaced. Lines that are then about one person are added up.
+// Renamed returns the entry with each name that is a key of names replaced by its value. One person's lines are then added up.
 func (e Entry) Renamed(names map[string]string) Entry {
 	if len(names) == 0 {
 		return e

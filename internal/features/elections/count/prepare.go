@@ -7,8 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Prepare returns the ballot that follows the former ones, without its day. list holds the current candidates. It serves
-// both the ballot papers that are printed in advance and the ballot that opens on the day.
+// Prepare builds the ballot after the former ones, without its day, for printing ballot papers and for opening it. list holds the
+// current candidates. If a second ballot had too few voters, kind First repeats that second ballot.
 func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
 	var last Ballot
 	if len(former) > 0 {

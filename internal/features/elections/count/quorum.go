@@ -6,8 +6,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Quorum compares a ballot's turnout with the threshold: by its result, or before that by the agreed sheets. A vote among people with
-// equal votes requires no turnout.
+// Quorum compares a ballot's turnout with the threshold: by its result, or before that by the agreed sheets. required is false if
+// no minimum turnout applies, as in a tie-break.
 func (b Ballot) Quorum(sheets []Sheet) (t rules.ElectionTest, required bool) {
 	r := b.Result
 	if r == nil {

@@ -66,7 +66,7 @@ func (e Entry) Figures() []string {
 	return lines
 }
 
-// DifferencesFor returns the lines that differ with the figures that a user has entered. Those of anybody else are 0.
+// DifferencesFor returns the lines on which the two entries differ, with every figure that user did not enter set to 0.
 func (s Sheet) DifferencesFor(user string) []Difference {
 	all := s.Differences()
 	for i := range all {

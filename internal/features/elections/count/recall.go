@@ -49,7 +49,7 @@ type readOnlyStore struct{ Store }
 func (readOnlyStore) SettleBallot(context.Context, string, int, *Result) error { return nil }
 func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     { return nil }
 
-// PastMemberCounts lists what CountMembers may have returned in the past. Only whether too few were left shows in the record.
+// PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or a full committee.
 func PastMemberCounts(ctx context.Context, c *Activities, call record.PastCall) ([]any, error) {
 	const fullCommittee = 9
 	today, err := c.CountMembers(ctx, call.Args[0].(string))

@@ -16,7 +16,7 @@ type Recount struct {
 	At       time.Time `json:"at"`
 }
 
-// ChooseRecount records a choice of stations for the current result. The latest choice applies.
+// ChooseRecount adds to b the witness's choice of stations to recount; the latest applies. It refuses a ballot without a result.
 func (b *Ballot) ChooseRecount(r Recount) error {
 	if b.Result == nil {
 		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)
@@ -31,7 +31,7 @@ func (b *Ballot) ChooseRecount(r Recount) error {
 	return nil
 }
 
-// RecountOf returns the choice for the result of a round. Its Stations are empty where none was made.
+// RecountOf returns the witness's latest choice of stations to recount in a counting round (Ballot.Round), or the zero value.
 func (b Ballot) RecountOf(round int) Recount {
 	for _, r := range slices.Backward(b.Recounts) {
 		if r.Round == round {

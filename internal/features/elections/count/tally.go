@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a run-off
-// settles the ballot that was tied. Sheets that are impossible together are refused with CodeResult.
+// Count computes b's result from its stations' sheets; barred names people who cannot be elected. former are the earlier ballots,
+// in order, which a tie-break needs. It refuses sheets that are not ready, and with CodeResult those that are impossible together.
 func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
 	if err := b.CheckReady(sheets); err != nil {
 		return Result{}, err
@@ -121,8 +121,8 @@ func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
 	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(former))
 }
 
-// countWithRevotes applies each re-vote that the result asks for. After a ruling has voided a winner's election, one that was held may no
-// longer be needed, and another may be due.
+// countWithRevotes counts election e from sheet main, and settles each tie with the matching tie-break in held. After a ruling has
+// voided a winner's election, a tie-break that was held may be unused, and the result may ask for another.
 func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (rules.ElectionResult, error) {
 	var applied []rules.CountSheet
 	for {

@@ -23,8 +23,8 @@ func (b Ballot) withDecision(d electing.Decision) Ballot {
 	return b
 }
 
-// voidEffect compares the result with the ones that the ballot would have if some void boxes counted. Ballots of these boxes that no
-// agreed sheet covers are tried at their extremes: all spoilt, and all for each person in turn.
+// voidEffect returns whether leaving out the boxes of the stations in void changes, may change or cannot change the result. Their
+// ballots that no agreed sheet covers are tried at the extremes: all spoilt, and all for each person in turn.
 func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
 	without, err := b.Count(former, sheets, b.Election.Barred)
 	if err != nil {
@@ -78,8 +78,8 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 	return electing.VoidHarmless
 }
 
-// uniformSheet returns the count of returned ballots that all name one person, and are void for every other office. Without a name they are
-// void for all.
+// uniformSheet makes up a count sheet whose ballots all vote for name in office and are spoilt for every other office. If name is
+// empty, they are spoilt for all offices.
 func (b Ballot) uniformSheet(ballots int64, office rules.Office, name string) rules.CountSheet {
 	s := rules.CountSheet{Returned: ballots}
 	for _, c := range b.Contests() {
@@ -113,8 +113,8 @@ func outcomeKey(r rules.ElectionResult) string {
 	return text
 }
 
-// voidBoxTurnout returns a sheet for the void boxes whose voters count as taking part. Its ballots are void for every
-// office. With signs it also counts these voters as signed in.
+// voidBoxTurnout makes up a sheet with one spoilt ballot for each voter of a void box who still counts towards the turnout.
+// If signs is set, these voters also count as signed in.
 func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	var voters int64
 	for _, station := range b.VoidStations() {

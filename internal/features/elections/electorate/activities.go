@@ -11,7 +11,7 @@ import (
 // Every activity is idempotent, and no name passes through the engine.
 type Activities struct{ Store Store }
 
-// ReadyElectorate returns why a roll cannot be settled yet.
+// ReadyElectorate returns why a case's roll cannot be made final yet, or the zero value if it can.
 func (c *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
 	return procedure.AsBlockReason(Ready(ctx, c.Store, number, p))
 }

@@ -53,6 +53,7 @@ type Prints struct {
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // digest of the name and the masked identity number
 }
 
+// newMatchDigests returns the keyed digests that match a person across rolls: of name and masked ID, and of the full ID if known.
 func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
@@ -61,7 +62,7 @@ func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	return p
 }
 
-// Same reports whether two entries are the same person, as far as their numbers show.
+// Same reports whether p and o are one person: by full identity number if both have one, or else by name and masked number.
 func (p Prints) Same(o Prints) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.Number == o.Number

@@ -97,7 +97,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 	return report
 }
 
-// parseStoredHome reverses identity.Place.String as far as that is possible.
+// parseStoredHome splits a stored address such as 3-1-201 or 3-201 into building, stair and room. Without a dash it is all room.
 func parseStoredHome(home string) identity.Place {
 	switch parts := strings.SplitN(home, "-", 3); len(parts) {
 	case 2:
@@ -168,8 +168,8 @@ func (r *reader) readIDNumber(d *draft) {
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
-// checkMonths leaves out a person who has not worked or lived here for the required months by the election day. A month or a year is enough
-// if all of its days give the same result.
+// checkMonths leaves out a person whose start date in column is less than months before election day. It rejects the row if the date
+// is absent, invalid or too vague to decide. doing (the verb), law and missing (the hint for an empty cell) go into the messages.
 func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, law, missing string) {
 	if row.Text(column) == "" {
 		row.Reject(column, "没有填写：%s", missing)
@@ -195,8 +195,8 @@ const (
 	answerNo  = "no"
 )
 
-// checkAges leaves out people who are under 18 on the election day (民法典第十七条; art. 16). It asks the importing user about those
-// whose date of birth is unknown.
+// checkAges leaves out people under 18 on election day (民法典第十七条; art. 16), and rejects rows whose birth date is too vague to
+// tell. It asks the importing user about people without a birth date, and rejects their rows if the user has not checked them.
 func (r *reader) checkAges() {
 	var unknown []*draft
 	for _, d := range r.drafts {

@@ -32,8 +32,8 @@ type Found struct {
 // mostSimilar bounds the partial matches of a search, over all its terms.
 const mostSimilar = 100
 
-// Search looks several terms up in one pass over a roll. A term is a number, a name, a name with a remark that tells namesakes apart, a
-// group, or part of a name or a home.
+// Search returns the voters on case number's roll who match each term: a roll number, a name (with or without a remark that tells
+// namesakes apart), a group, or part of a name or home. The terms share a limit of mostSimilar partial matches, at least 5 each.
 func Search(ctx context.Context, r Reader, number string, terms []string) ([]Found, error) {
 	found := make([]Found, len(terms))
 	wanted := make([]searchTerm, len(terms))
@@ -90,7 +90,7 @@ func newSearchTerm(term string) searchTerm {
 	return t
 }
 
-// applyRemark moves the exact matches that the term's remark does not describe to the similar ones.
+// applyRemark moves to f.Similar the exact matches that do not fit the term's remark, the addition that tells namesakes apart.
 func (f *Found) applyRemark() {
 	if _, remark := identity.SplitRemark(f.Term); remark == "" {
 		return

@@ -53,7 +53,7 @@ type BallotBox struct {
 
 const boxesInLine = 6
 
-// ballotOffice lays out a contest with a number of write-in spaces, in lines of nearly equal length.
+// ballotOffice lays out a contest's candidates and writeIns empty boxes in rows of even length. order is the caption of their order.
 func ballotOffice(label string, c rules.Contest, order string, writeIns int64) BallotOffice {
 	o := BallotOffice{Label: label, Seats: c.Seats, Order: order, Candidates: c.Candidates, WriteIns: blanks(writeIns)}
 	var boxes []BallotBox
@@ -138,8 +138,8 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	return p
 }
 
-// listBallotPapers returns a document.Spec.List function that lists one ballot document for each poll. papers returns the
-// ballot papers of a round.
+// listBallotPapers returns a document.Spec.List function that lists one document for each round and each repeated poll at a
+// station. papers returns the ballot papers of a round; a published round without any is skipped.
 func (s Source) listBallotPapers(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
 		rounds, err := s.loadRounds(ctx, e)
@@ -157,7 +157,7 @@ func (s Source) listBallotPapers(title string, papers func(election, round) []Ba
 	})
 }
 
-// newBallotDocument returns the ballot paper of a poll. After the poll it is marked as a specimen.
+// newBallotDocument returns the document of p's ballot papers, titled paper. Once p is over, it is marked as a used specimen.
 func newBallotDocument[T any](p poll, paper string, data func() T) document.Document[T] {
 	if p.name != "" {
 		paper += "（" + p.name + "）"

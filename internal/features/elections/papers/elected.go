@@ -58,8 +58,8 @@ type Succession struct {
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
 
-// finalResultFact returns when the last result was confirmed if it requires no further ballot, and otherwise a fact that is
-// still awaited.
+// finalResultFact returns a fact dated at the confirmation of the last result, if that result is valid and requires no further
+// ballot. Otherwise it returns an undated fact that says what is awaited.
 func finalResultFact(all []confirmedResult) electing.Fact {
 	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
@@ -67,7 +67,8 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
 }
 
-// newCommittee returns the elected committee as of a time. all must not be empty.
+// newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be empty.
+// at selects only the names of the community and the street.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
 	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+formatYears(e.Figures["term"])
@@ -133,7 +134,7 @@ func (a confirmedResult) summary() string {
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
 }
 
-// describeWinner returns a winner's details, with the votes from the last ballot that elected the winner and lists them.
+// describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among the results in all.
 func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elected {
 	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
 	if at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) }); at >= 0 {
@@ -163,7 +164,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 	return m
 }
 
-// defineOutcomeDocument defines a document that states the outcome. fact returns when the document becomes available.
+// defineOutcomeDocument defines a document on the elected committee, available from the time that fact returns if a winner remains.
 func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact) document.Kind {
 	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: T(sampleCommittee()),
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {

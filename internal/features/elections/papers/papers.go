@@ -40,7 +40,7 @@ type Source struct {
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
 }
 
-// Kinds returns the kinds of document in the order in which an election needs them. It calls nothing of the source.
+// Kinds returns the kinds of document in the order in which an election needs them. It calls no dependency in s.
 func Kinds(s Source) []document.Kind {
 	return []document.Kind{
 		s.defineBlankNomination(), s.defineNominations(), s.definePreselectionBallot(), s.defineVoterCards(), s.defineProxyForm(), s.defineProxyCards(),
@@ -86,7 +86,7 @@ func (e election) heading(at time.Time) Heading {
 
 func (e election) isRecall() bool { return e.kase.Kind == kindRecall }
 
-// listFromRecord adapts a function of the election's record to document.Spec.List.
+// listFromRecord returns a document.Spec.List function that reads the case's electing.Record, if it has one, and passes it to of.
 func listFromRecord[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) ([]document.Document[T], error) {
 		readRecord := s.Hooks[c.Kind].Record
@@ -101,8 +101,8 @@ func listFromRecord[T any](s Source, of func(context.Context, election) ([]docum
 	}
 }
 
-// listUntilUsed is listFromRecord for a document that is filled in by hand at a poll. If there is none after a count, it
-// lists a placeholder that is marked as used.
+// listUntilUsed is listFromRecord for a document that is needed only until the votes are counted. If of lists nothing and a
+// count is confirmed, it lists one placeholder that is marked as used.
 func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 		docs, err := of(ctx, e)
@@ -125,8 +125,8 @@ func (s Source) checkVoterAccess(ctx context.Context, c document.Case) error {
 	return s.MayReadRoll(ctx, c.Case, form.Community)
 }
 
-// listOnceKnown returns d, dated by the fact, if that is on record. Otherwise it returns a placeholder that says what is
-// awaited, or nil if nothing is or the case has ended.
+// listOnceKnown returns a list of d alone, dated f.At, if fact f has happened. Otherwise it returns a placeholder with the text
+// f.WaitsFor, or nil if that text is empty or the case has ended.
 func listOnceKnown[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
 	switch {
 	case f.Known():

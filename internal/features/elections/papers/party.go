@@ -92,6 +92,7 @@ type PartyBallot struct {
 	OpenToOthers bool `doc:"可以另选" help:"这次投票可以另选他人"`
 }
 
+// definePartyVoteDocument defines a ballot paper or count sheet that is printed once for each vote of a Party election.
 func (s Source) definePartyVoteDocument(key, title string, noArchive bool) document.Kind {
 	const label = "党组织委员"
 	return definePartyDocument(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: template("party_" + key), NoArchive: noArchive,

@@ -148,7 +148,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	return r, err
 }
 
-// describeTurnout words the turnout test. It returns "" for a tie-break, whose result repeats the tied ballot's test.
+// describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns "" for a tie-break.
 func (a confirmedResult) describeTurnout() string {
 	for _, t := range a.result.Result.Tests {
 		if a.ballot.Tie != nil || !strings.Contains(t.Rule, "turnout") || t.Whole == 0 {
@@ -217,7 +217,7 @@ func (a confirmedResult) describeWinners() string {
 	return strings.Join(names, "、")
 }
 
-// describeOpenSeats lists the seats that a valid ballot has left open. They are unknown while a tie-break is due.
+// describeOpenSeats lists in Chinese the seats left open. It returns "" if the ballot is not valid or a tie-break is due.
 func (a confirmedResult) describeOpenSeats() string {
 	var open []string
 	switch result := a.result.Result; {

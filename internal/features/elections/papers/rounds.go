@@ -51,7 +51,7 @@ type poll struct {
 	over     bool
 }
 
-// polls returns the round's own poll and its repeated polls. Each gets its own ballot papers, to tell discarded ones apart.
+// polls returns r's voting day and each station's repeated poll. Each gets its own ballot papers, to tell discarded ones apart.
 func (e election) polls(r round) []poll {
 	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
 	for i, station := range r.Stations {
@@ -65,7 +65,7 @@ func (e election) polls(r round) []poll {
 	return all
 }
 
-// loadRounds returns the ballots of a case in order. The last may be only announced, or await its announcement.
+// loadRounds returns a case's stored ballots in order, then the coming one, if any. That has no Ballot until it is announced.
 func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	stored, err := s.Counts.ElectionBallots(ctx, e.kase.Number)
 	if err != nil {

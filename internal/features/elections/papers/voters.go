@@ -65,8 +65,8 @@ func formatPlaces(places []electing.Place) string {
 	return "见投票时间和地点公告"
 }
 
-// requireSettledRoll returns then, the fact that a document waits for. It returns an awaited fact instead while the imported
-// roll is not settled, and the zero fact once the roll is erased. Without a roll, forms are blank.
+// waitForSettledRoll returns the fact that makes a document with voters' names available. That is the argument then, unless an
+// imported roll is not settled yet (a fact that awaits this) or is erased (the zero fact, which lists no document).
 func (s Source) requireSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
@@ -78,7 +78,7 @@ func (s Source) requireSettledRoll(ctx context.Context, e election, then electin
 	return then, nil
 }
 
-// representatives returns a line for each representative who votes. It is empty where the name was not entered.
+// representatives returns a line for each voting residents' representative, blank if unnamed, or nil in other election modes.
 func (e election) representatives() []Voter {
 	if e.Election.Mode != rules.ResidentReps {
 		return nil
@@ -90,7 +90,7 @@ func (e election) representatives() []Voter {
 	return lines
 }
 
-// loadVoters reads the whole roll for a document and logs the printing. Without a roll it returns the representatives.
+// loadVotersAndLog reads the whole roll and logs that the document titled paper is printed. Without a roll it returns e.representatives.
 func (s Source) loadVoters(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {

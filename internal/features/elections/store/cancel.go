@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// CancelBallot deletes a ballot that has no handout and no count sheet, and reports whether it is gone.
+// CancelBallot deletes ballot n of a case, unless it has a count sheet or an uncancelled handout, and reports whether it is gone.
 func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone bool, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var ballots []ballotRow

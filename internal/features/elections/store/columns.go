@@ -5,7 +5,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// encryptedColumns declares what is encrypted of an election, and the digests of its voters' names.
+// encryptedColumns returns the columns that depend on a roll's key: encrypted voters and objections, and digests of voters' names.
 func encryptedColumns(safe *rolls.Safe) []rolls.Column {
 	const title = "选民名单和申诉"
 	key := []string{"case_number", "no", "since"}

@@ -62,7 +62,7 @@ func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ba
 	return db.List(r.db.Read(ctx).Where("case_number = ?", number).Order("n"), "the ballots", ballotRow.ballot)
 }
 
-// CountSheets returns the sheets of a ballot's current round, ordered by station.
+// CountSheets returns the count sheets of ballot n, ordered by station, without those that a recount has replaced.
 func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
 	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
 	if err != nil {
@@ -76,7 +76,7 @@ func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count
 	return db.List(q, "the count sheets", func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
 }
 
-// LastBallots returns the latest ballot of each case. Cases without a ballot are left out.
+// LastBallots returns the latest ballot of each case that has one, by case number, with its count sheets while it has no result.
 func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error) {
 	all := map[string]count.Held{}
 	for part := range slices.Chunk(numbers, 500) {
@@ -185,8 +185,8 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 	return sheet, err
 }
 
-// SettleBallot stores a ballot's result. A nil result drops the stored one, and starts a recount of the stations that the
-// witness has chosen, or of all.
+// SettleBallot stores r as the result of ballot n. A nil r drops the stored result, if any, and starts a recount of the stations
+// that the scrutineer (监票人) has chosen, or of all.
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
@@ -197,7 +197,7 @@ func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *coun
 	})
 }
 
-// ReopenSheets starts a new round without sheets, if the ballot is in the given round and has no result.
+// ReopenSheets makes all stations count ballot n again. It does nothing if the ballot has a result or is past that count round.
 func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
 		if b.Result == nil && b.Round == round {

@@ -24,7 +24,7 @@ type rollRow struct {
 	Voters     int
 	LastNo     int
 	Settled    bool
-	Anonymous  bool
+	Anonymous  bool // the personal data has been erased
 }
 
 func (rollRow) TableName() string { return "electorates" }
@@ -62,6 +62,7 @@ func (voterRow) TableName() string { return "electorate_voters" }
 
 func (r voterRow) encryptionLabel() string { return fmt.Sprintf("voter %s %d", r.No, r.Since) }
 
+// decrypt returns the row's voter. For an erased voter it returns a placeholder with only the number and group.
 func (r voterRow) decrypt(people rolls.Roll) (electorate.Elector, error) {
 	if r.Body == "" {
 		return electorate.Elector{No: r.No, Name: rolls.Erased, Group: r.Residents}, nil
@@ -120,7 +121,7 @@ func countGroups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	return all, db.ErrorOf(result, "count the groups of a voters' roll")
 }
 
-// RollVoters returns up to limit voters of the newest version who match f and whose number follows after.
+// RollVoters returns up to limit voters of the newest version who match f, in order, starting behind the voter number after.
 func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Filter, after string, limit int) ([]electorate.Elector, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -218,8 +219,8 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 // lookupBatch is how many people one statement looks up.
 const lookupBatch = 500
 
-// OnRolls returns those of the voters who are on the roll of another community of the district that elects within a year of
-// p.Day.
+// OnRolls returns an entry for each voter and each other community of the district on whose roll the voter also is. It compares
+// only the rolls of elections within a year of p.Day.
 func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector) ([]electorate.Twice, error) {
 	day, err := calendar.ParseDate(p.Day)
 	if err != nil {

@@ -67,7 +67,7 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 	return electorate.NewAttendance(list, papers), err
 }
 
-// Came counts the handouts in force, by case number and ballot.
+// Came returns how many voters have collected a ballot paper, by case number and ballot number. Cancelled handouts do not count.
 func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int]int, error) {
 	all := map[string]map[int]int{}
 	for piece := range db.Pieces(numbers) {
@@ -90,8 +90,8 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 	return all, nil
 }
 
-// HandOut records that a voter collected a ballot paper, and refuses a second one. It locks the roll's row, so only one of
-// two stations can hand out a voter's ballot paper.
+// HandOut records that a voter on the settled roll collected a ballot paper, under the roll's lock. A repeat by the same user and
+// station returns the first handout. It refuses any other second handout, and one that a station incident rules out.
 func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err

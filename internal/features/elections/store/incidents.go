@@ -18,13 +18,13 @@ import (
 // discardedBy begins handoutRow.BackBy where a repeated poll, not a person, has cancelled the handout. The index of its incident follows.
 const discardedBy = "repoll#"
 
-// discardMark returns the handoutRow.BackBy of the handouts that the repeated poll with an id has cancelled.
+// discardMark returns the value of handoutRow.BackBy that marks a handout as cancelled by the repeated poll with incident ID id.
 func discardMark(b count.Ballot, id string) string {
 	return discardedBy + strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
 }
 
-// AddIncident applies a decision about stations to a ballot, once. A repeated poll sets the sheets of its stations aside and
-// cancels their handouts; revoking it restores both.
+// AddIncident applies station incident i to ballot n, and is idempotent. A repeated poll drops the ballot's result, sets its
+// stations' sheets aside and cancels their handouts; revoking it restores the sheets and handouts.
 func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b
@@ -57,7 +57,7 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 	})
 }
 
-// checkAdmission refuses a handout that the decisions about the ballot's stations rule out. The caller has locked the roll.
+// checkHandoutAllowed refuses a handout that the ballot's station incidents rule out. The caller has locked the roll.
 func checkAdmission(tx *gorm.DB, number string, h electorate.Handout) error {
 	row, found, err := db.Optional[ballotRow](tx.Where("case_number = ? AND n = ?", number, h.Ballot), "the ballot")
 	if !found {

@@ -23,7 +23,7 @@ type sheetVersionRow struct {
 
 func (sheetVersionRow) TableName() string { return "count_sheet_versions" }
 
-// addVersion appends a sheet to its versions unless it is the latest. The caller has locked the ballot.
+// addSheetVersion stores s as the count sheet's next version, unless it equals the latest one. The caller has locked the ballot.
 func addVersion(tx *gorm.DB, s sheetRow) error {
 	var last sheetVersionRow
 	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", s.CaseNumber, s.N, s.Round, s.Station).

@@ -15,7 +15,7 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error { return f(b) })
 }
 
-// startNextRound drops a ballot's result and sets aside the sheets of the stations (none: all). It copies the other sheets.
+// startRecount clears b.Result, increments b.Round and copies to it the sheets of all other stations. Empty stations recounts all.
 func startNextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {
@@ -28,7 +28,7 @@ func startNextRound(tx *gorm.DB, number string, b *count.Ballot, stations []stri
 	return copySheetsToRound(tx, kept, b.Round)
 }
 
-// restoreSheet copies the sheet with a key, if there is one, to a later round.
+// restoreSheet copies the count sheet that has key's primary key, if it exists, to the given count round and marks it as kept.
 func restoreSheet(tx *gorm.DB, key sheetRow, round int) error {
 	var rows []sheetRow
 	if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error; err != nil {

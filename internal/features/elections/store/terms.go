@@ -50,7 +50,7 @@ func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermR
 	return loadRules(own)
 }
 
-// fullElectionKind returns the procedure that elects committees for a whole term; empty: there is none.
+// fullElectionKind returns the procedure that elects committees for a whole term, or "" if there is none.
 func (r *Reader) fullElectionKind() procedure.Kind {
 	for kind, hooks := range r.hooks {
 		if hooks.TermRules != nil {
@@ -161,7 +161,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 	return all, nil
 }
 
-// EnterTerms stores manually entered end dates of terms. A zero date clears the entry.
+// EnterTerms stores manually entered end dates of terms, by community, and audits the changes. A zero date clears the entry.
 func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
@@ -186,7 +186,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 	return db.Wrap(err, "enter the terms")
 }
 
-// termAuditEntries returns the audit entries for changed ends of terms: one per street, covering all its communities.
+// termAuditEntries returns one audit entry per street for the end dates that rows change, or nil if the context has no actor.
 func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
@@ -221,7 +221,7 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	return slices.DeleteFunc(auditEntries, func(d record.AuditEntry) bool { return len(d.Changes) == 0 }), nil
 }
 
-// RemindTerms queues reminders and marks their communities as reminded, in one transaction.
+// RemindTerms queues the messages about ending terms and marks their communities as reminded today, in one transaction.
 func (w *Writer) RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error {
 	var rows []termRow
 	for _, m := range list {

@@ -42,8 +42,8 @@ func settledError() error {
 	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
-// BringElectorate stores imported voters as a new version that replaces the whole roll. If they equal the newest version, it
-// returns that one.
+// BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its number and
+// fingerprint. If the voters equal the newest version, it returns that one. It refuses an empty list and a settled roll.
 func (w *Writer) BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	if len(voters) == 0 {
 		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
@@ -92,7 +92,7 @@ func readNewestVersion(tx *gorm.DB, row rollRow) (versionRow, error) {
 	return v, db.ErrorOf(result, "read the voters' roll")
 }
 
-// insertVersion stores version v of a roll, and the voters whom that version adds.
+// insertVersion stores version v of a roll and the voters whom it adds, indexes them for search, and updates row in memory.
 func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
 	for part := range slices.Chunk(voters, batchSize) {
 		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))
@@ -118,8 +118,8 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 	return db.ErrorOf(tx.Create(&stored), "store a version of the voters' roll")
 }
 
-// CorrectElectorate stores a new version of a roll without the voter numbers in strike, and with more under the next
-// numbers.
+// CorrectElectorate stores and returns a new version of a roll that removes the voter numbers in strike and appends the voters in
+// more. It refuses a settled roll, an unknown number, a voter who is already listed, and a correction that leaves nobody.
 func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {

@@ -132,8 +132,8 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) err
 // isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
 func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
-// hidesChoices reports whether all choices are secret now. In a poll with hidden results they are until the close, and for ever if
-// it was voided before; otherwise a user who can end a vote could read them. In every poll they are during entry after the close.
+// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if results are hidden,
+// until the close. A hidden poll voided without a result stays secret, or a user who can end a vote could read its choices.
 func hidesChoices(p ballot.Poll) bool {
 	return p.Entering || p.Hidden && (isRunning(p) || p.State == ballot.Void && p.Result == nil)
 }

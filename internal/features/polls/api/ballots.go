@@ -45,7 +45,7 @@ type castBallots struct {
 	Numbers []string
 }
 
-// buildBallotsPage returns the two lists of a sealed, counted vote. A voter can recognise only their own ballot on them.
+// buildBallotsPage returns page data that list the ballot numbers by choice and who has voted, or a 404 unless hasBallotList.
 func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if !hasBallotList(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
@@ -73,5 +73,5 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	return page, nil
 }
 
-// hasBallotList reports whether a vote publishes its list of ballots: it is sealed and counted.
+// hasBallotList reports whether a vote publishes its list of ballots: its choices are commitments (封票), and it was counted here.
 func hasBallotList(p ballot.Poll) bool { return p.Sealed && isExportable(p) }

@@ -65,7 +65,7 @@ func publicBars(r ballot.Result) []ResultBar {
 	return []ResultBar{bars[0], area}
 }
 
-// resultBars returns the bar of heads, and that of the area if the rule tests it.
+// resultBars returns the result chart by number of voters, followed by the chart by floor area if the rule tests the area.
 func resultBars(v rules.Verdict) []ResultBar {
 	bars := []ResultBar{newBar(v, rules.Heads)}
 	if slices.ContainsFunc(v.Tests, func(t rules.TestResult) bool { return t.Measure == rules.Area }) {

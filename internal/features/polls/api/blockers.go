@@ -35,7 +35,7 @@ func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t re
 	return blocked, nil
 }
 
-// firstStepFor returns the page on which the user can meet a precondition, or nil if another answer of the same task meets it.
+// firstStepFor returns a link to the page on which the user can meet precondition on, refused with error code, or nil if none helps.
 func firstStepFor(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {

@@ -99,7 +99,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	return rest.Answer(b), nil
 }
 
-// addGuidance adds to a board the vote's timeline, the caller's next step and the preview of the next notice.
+// addGuidance sets b's timeline, next step and notice preview. It also clears b.May.Letters while the voting days are unknown.
 func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Board) error {
 	desk, err := h.Cases.Desk(ctx, b.Poll.Number)
 	if err != nil {
@@ -145,8 +145,8 @@ func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.C
 	return &list[0], nil
 }
 
-// loadCells returns the turnout by building, without hidden choices and without groups so small that they reveal a vote.
-// Only callers who may read each voter's choice get choices: a building that voted unanimously reveals all its voters.
+// loadCells returns the turnout by building, with small buildings merged. It includes choices only if they are not secret and
+// readsChoices says that the caller may read each voter's choice: a building that voted unanimously reveals all its voters.
 func (h *Handlers) loadCells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
 	cells, err := h.Store.Cells(ctx, p.Number)
 	if err != nil {

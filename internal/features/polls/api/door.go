@@ -38,7 +38,7 @@ const maxSearchedSheets = 2000
 // doorPage returns the console path of the page for a poll's door ballots.
 func doorPage(number string) string { return "/polls/" + url.PathEscape(number) + "/door" }
 
-// Door returns the possible witnesses, and the door ballots that wait for the caller.
+// Door returns the data of the page for door-to-door ballots: the question, the possible witnesses and the ballots to confirm.
 func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView], error) {
 	m, err := h.loadForDoor(ctx, in.Number)
 	if err != nil {
@@ -157,8 +157,8 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	return rest.Answer(out), nil
 }
 
-// findWitness returns the witness that a request names, who must be another person and able to confirm the ballot. For a name that
-// several such people have, it returns the name without an account.
+// findWitness returns the witness that a request names, and refuses the caller and anybody who may not witness a door ballot.
+// If several possible witnesses have that name, it returns an Actor with the name and no account.
 func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) (procedure.Actor, error) {
 	named := func(u record.User) bool {
 		return u.ID == in.WitnessUser || in.WitnessUser == "" && u.Name == in.Witness

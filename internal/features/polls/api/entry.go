@@ -12,8 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Sheets lists the entered paper ballots. Another person's entry is hidden until both agree, so that the two entries
-// are independent.
+// Sheets lists the entered paper ballots. Until the count it applies redactSheet, so that a ballot's two entries are independent.
 func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -33,8 +32,8 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-// redactSheet removes from a sheet what a user may not see: the other person's entry before both agree, and every choice
-// while results are hidden.
+// redactSheet returns s without the choice and proxy in other users' entries, until the ballot counts. If hidden is true, it
+// removes them from all entries.
 func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
@@ -151,7 +150,7 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[Certifie
 	return rest.Answer(*p.Imported), nil
 }
 
-// receiptView adds the link of the public page that verifies the receipt.
+// receiptView returns r together with the link to the public page that verifies it.
 func (h *Handlers) receiptView(ctx context.Context, r ballot.Receipt) ReceiptView {
 	return ReceiptView{Receipt: r, Link: h.publicLink(ctx, r.Number) + "?receipt=" + r.Tracker}
 }

@@ -87,7 +87,8 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
-// reminderDay returns the latest day, up to today, on which a person is to be reminded of their sheets.
+// reminderDay returns the day of a reminder about sheets: today from the last voting day on, and before that the day after the
+// latest entry made before today. due is false if no sheet qualifies.
 func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Date, due bool) {
 	today := calendar.DateOf(now)
 	if today.DaysUntil(calendar.DateOf(procedure.LastMoment(closes))) <= 0 {
@@ -121,7 +122,7 @@ func formatSheetNumbers(sheets []ballot.Sheet) string {
 	return list + " 号票"
 }
 
-// describeLastDay names the last day of the count where the poll has it, and otherwise the last day of voting.
+// describeLastDay returns a Chinese sentence with the last day for entering ballots after the close, or else the last voting day.
 func describeLastDay(p ballot.Poll) string {
 	switch {
 	case hasLateEntry(p):

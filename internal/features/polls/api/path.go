@@ -29,7 +29,7 @@ type NextStep struct {
 	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
 }
 
-// buildTimeline returns the steps of a vote with their dates and states. letters is whether letters have been printed.
+// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters whether any are printed.
 func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
 	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
@@ -87,7 +87,7 @@ func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Ti
 	return path
 }
 
-// findNextStep returns what the caller should do next, or nil if it is another user's turn.
+// findNextStep returns what the caller should do next, or nil if nothing. letters is whether voters' letters have been printed.
 func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
 	page := "/polls/" + url.PathEscape(p.Number)
 	for _, t := range tasks {

@@ -102,7 +102,7 @@ func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 	return o
 }
 
-// prospectsWhenDecided completes o for an open vote that is decided, or would be if no ballot changed.
+// prospectsWhenDecided returns o with the chance and text of an open vote that f says will pass or fail. end is the last voting day.
 func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 	o.Certain = f.Certain
 	switch {

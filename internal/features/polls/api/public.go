@@ -102,7 +102,7 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
 }
 
-// streamExport streams the output of write as a download. It reads the whole poll, so at most maxExports run at once.
+// streamExport streams write's output as the download name. It refuses unless isExportable, and with 429 while maxExports run.
 func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
 ) (*rest.Stream, error) {

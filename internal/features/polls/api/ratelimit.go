@@ -48,7 +48,7 @@ func (g *guessLimiter) countWrongCode(from netip.Prefix, now time.Time) (wait ti
 	return 0
 }
 
-// evictAddresses drops the addresses that have their full burst again, and all addresses if the map is still full.
+// evictAddresses forgets the addresses whose wrong codes have all expired, and all addresses if the map is still full.
 func (g *guessLimiter) evictAddresses(now time.Time) {
 	maps.DeleteFunc(g.clearsAt, func(_ netip.Prefix, forgotten time.Time) bool { return !forgotten.After(now) })
 	if len(g.clearsAt) >= guessAddresses {

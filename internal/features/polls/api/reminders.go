@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Remind returns how many have not voted and where to print their letters, and notifies the posts that serve the
-// buildings. It reads totals, not voters.
+// Remind returns how many voters have not voted and the page that prints their letters, and notifies the posts in visitorRoles.
+// It contacts no voter, and refuses unless the vote is open.
 func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput]) (*rest.Reply[Reminder], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {

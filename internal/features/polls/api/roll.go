@@ -24,7 +24,7 @@ var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReaso
 
 var errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MB。请只保留模板里的栏目，或另存为 CSV。")
 
-// RollTemplate returns an empty roll file for a unit of counting.
+// RollTemplate returns an empty roll file with the columns for owners, households or residents.
 func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Stream, error) {
 	content, err := ballot.Template(in.Counting, in.Format)
 	if err != nil {
@@ -37,7 +37,8 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
 }
 
-// readRoll validates and parses an uploaded roll. It reuses the unit's earlier answers to questions about the same headings.
+// readRoll validates and parses an uploaded roll; with add, its rows are added to the current roll. answered is the JSON of the
+// user's answers to the import's questions, which the unit's saved answers complete.
 func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
 	upload, err := rest.TableUpload(file, answered, maxRollBytes)
 	if err != nil {
@@ -98,7 +99,8 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	return rest.Answer(r), nil
 }
 
-// ImportRoll stores a new version of the roll. Nothing is stored unless the person has accepted the report.
+// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the workflow. It
+// refuses unless the user has accepted the report of CheckRoll.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
@@ -202,7 +204,7 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 	return rest.Answer(cutPage(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
 }
 
-// cutPage returns the first limit items as a page. Read limit+1 items, so that it can tell whether a next page exists.
+// cutPage returns the first limit items as a page. If items has more, the key of the page's last item is the next cursor.
 func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	if len(items) <= limit {
 		return record.Page[T]{Items: items}

@@ -30,8 +30,8 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	}
 }
 
-// signalSecondEntryTask signals the workflow to open, move or close the task for second entries, according to the sheets that
-// wait. With justEntered it allows for an open task that is not recorded yet.
+// signalSecondEntryTask signals the workflow to open, move or close the task for second entries, to match the waiting sheets.
+// With justEntered it also signals the close if no task is recorded as open, because the record may lag behind.
 func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
@@ -154,7 +154,7 @@ func (staff entryStaff) chooseRoles(sheets []ballot.WaitingSheet) []procedure.Ro
 	return slices.DeleteFunc(slices.Clone(staff.roles), func(role procedure.Role) bool { return !asked[role] })
 }
 
-// isTransferred reports whether the task is with a named user or a role that chooseRoles never returns. Such a task is not moved.
+// isTransferred reports whether a task's holder h is a named user, the street as a superior, or a role outside staff.roles.
 func (staff entryStaff) isTransferred(h procedure.Holder) bool {
 	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
 	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)

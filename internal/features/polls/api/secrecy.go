@@ -34,8 +34,8 @@ func (b *Board) removeNonPublic() {
 	}
 }
 
-// WithholdAreas makes a vote publish, of the area of each choice, only whether the thresholds are met. It is idempotent
-// and cannot be undone.
+// WithholdAreas switches a vote to publishing only whether the area thresholds are met, not the area of each choice. It is
+// idempotent and cannot be undone.
 func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil || m.poll.WithholdAreas {

@@ -56,6 +56,7 @@ type countRow struct {
 	Share string `doc:"占清册" help:"数量和面积的百分比，向下取整"`
 }
 
+// newCountRow formats weight w and its percentage of all as a row of the count. With withheld, the row shows no area.
 func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
 	row := countRow{Name: name, Heads: formatCount(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
 	if withheld {

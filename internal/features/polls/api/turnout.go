@@ -81,8 +81,8 @@ func (h *Handlers) remindToPrintLetters(ctx context.Context, kase record.Case, p
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
-// notifyTurnout notifies the organiser once that turnout is enough. Until then it reports the shortfall, at half time and on
-// each of the last days.
+// notifyTurnout sends the organiser one message when turnout is enough. Until then it reports the shortfall, at half time and on
+// each of the last urgentDays. With unprinted, that report adds that no letters with voting codes were printed.
 func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
@@ -122,8 +122,8 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
-// describeTurnout returns a text that compares participation with each test of the rule that is measured against the whole roll,
-// and whether participation is enough for all of them. The text reveals no choice, so it is never enough for a test of agreement.
+// describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll. enough reports that
+// all are met; it is always false if one of them counts votes in favour, because the answer would reveal choices.
 func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
 	rule := p.Rule
 	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority

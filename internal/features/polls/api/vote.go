@@ -72,7 +72,7 @@ func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 // shownBallots is how many versions of a voter's ballot the page shows. Each is numbered, so the cut is visible.
 const shownBallots = 50
 
-// loadReceipts returns a voter's receipts, newest first. Every leaf is public, but only the code links leaves to their voter.
+// loadReceipts returns the receipts of a voter's last shownBallots ballots, newest first.
 func (h *Handlers) loadReceipts(ctx context.Context, number, voter string) ([]ReceiptView, error) {
 	receipts, err := h.Store.Ballots(ctx, number, voter)
 	if err != nil {
@@ -103,7 +103,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 	return rest.Answer(h.receiptView(ctx, r)), nil
 }
 
-// requestKey scopes an idempotency key to its owner.
+// requestKey returns a digest of an idempotency key and its sender's id, so that two senders may use the same key.
 func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
 
 // outcomeLabel returns the result in one word, or "" before the count.

@@ -84,7 +84,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	return rest.Answer(out), nil
 }
 
-// Letters returns a page of letters with voting codes to print, and records who took them.
+// Letters returns a page of letters with voting codes to print, and records the printing in the audit log and as a LetterRun.
 func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput]) (*rest.Reply[Letters], error) {
 	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
@@ -105,8 +105,8 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	return rest.Answer(out), err
 }
 
-// issueLetters returns the personal codes of some voters, and records who took them. The codes are derived from the installation's
-// secret each time and never stored, not even as an idempotent response.
+// issueLetters returns a letter with the voting code for each voter, and stores the print run. The codes are derived from the
+// poll's secret each time and never stored. It fails if the first code does not match a stored digest.
 func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInput, voters []ballot.Voter) (letters []CodeLetter, err error) {
 	if len(voters) == 0 {
 		return nil, nil

@@ -63,7 +63,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 	return page, nil
 }
 
-// groupByBuilding returns the groups in the order of compareBuildings, and adds 号楼 to names that are only a number.
+// groupByBuilding groups lines by nameOf, sorts the groups by compareBuildings, and adds 号楼 to names that are only a number.
 func groupByBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 	at := map[string]int{}
 	var all []building[T]

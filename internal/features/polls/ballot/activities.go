@@ -48,7 +48,7 @@ type Tally struct {
 	Passed bool      `json:"passed"`
 	Word   string    `json:"word,omitempty"` // the result in one word: see Outcome
 	Text   string    `json:"text"`
-	Short  string    `json:"short"` // the tests that were not met
+	Short  string    `json:"short"` // text that lists the thresholds that were not met
 	At     time.Time `json:"at"`    // time of the count
 	// All, Cast and Agreed count the voters on the roll, the ballots, and those in favour.
 	All    int64 `json:"all,omitempty"`
@@ -211,8 +211,8 @@ func (c *Activities) RollHead(ctx context.Context, number string) (procedure.Rol
 	return v.Head(), err
 }
 
-// DatePoll computes the dates in a vote's notice and stores the voting window. That fixes how the result is published,
-// so the poll is read again afterwards.
+// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with Poll.Disclosure, which
+// cannot change once the window is stored.
 func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	cal, err := c.Calendar(ctx)
 	if err != nil {
@@ -259,8 +259,8 @@ func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. Their days count from now, like
-// those of the task 计票, so both end together. The database's clock decides: the engine retries a call that comes too early.
+// EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and signs the
+// ledger. The e.Days for entry count from now, like those of the task 计票. A call before the close fails and is retried.
 func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
 	p, err := c.Store.Poll(ctx, e.Number)
 	if err != nil {
@@ -361,7 +361,7 @@ func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	return p.PublicResult().Tally(), c.Store.SaveResult(ctx, number, r)
 }
 
-// recount counts the ballots, and fails if the result differs from the running totals that users have seen.
+// recount returns the totals counted from the ballots themselves, and fails if they differ from the running totals.
 func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, error) {
 	t, err := c.Store.CountBallots(ctx, number)
 	if err != nil {

@@ -46,7 +46,7 @@ func States() []PollState { return []PollState{Preparing, Open, Closed, Counted,
 // Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable, but see WithholdAreas.
 type Terms struct {
 	Number    string            `json:"number"`         // the case's number; a case has one poll
-	District  string            `json:"district"`       // unit codes
+	District  string            `json:"district"`       // the district's unit code
 	Unit      string            `json:"unit"`           // the unit that organises it
 	Host      string            `json:"host,omitempty"` // the organiser's name as it signs notices and documents
 	LegalKind LegalKind         `json:"animal"`
@@ -231,7 +231,7 @@ type Voter struct {
 	Pseudonym string       `json:"pseudonym"` // stands for the voter in the ledger
 	Key       string       `json:"key"`       // code of the voter's first unit
 	Units     []string     `json:"units"`
-	Building  string       `json:"building"` // of its first unit
+	Building  string       `json:"building"` // the building of the voter's first unit
 	Address   string       `json:"address"`  // for letters and visits
 	Names     []string     `json:"names"`
 	Masked    string       `json:"masked"` // 1-1-1** 张*
@@ -242,7 +242,7 @@ type Voter struct {
 	// The ballot that currently counts.
 	Choice  Choice  `json:"choice,omitempty"` // empty: no ballot
 	Channel Channel `json:"channel,omitempty"`
-	N       int     `json:"n,omitempty"`      // which of the voter's ballots
+	N       int     `json:"n,omitempty"`      // its position among the voter's ballots, from 1
 	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot sheet, or opened the page with the code
 }
 
@@ -275,7 +275,7 @@ type Cast struct {
 	DoorOnly bool `json:"door_only,omitempty"`
 }
 
-// AttachmentIDs returns a ballot's files, followed by the signed list's id if there is one.
+// AttachmentIDs returns the ids in files, followed by signed, the id of the signed list (签字清单), unless that is empty.
 func AttachmentIDs(files []string, signed string) []string {
 	if signed == "" {
 		return files
@@ -317,7 +317,7 @@ type Checkpoint struct {
 type Objection struct {
 	ID       string     `json:"id"`
 	About    string     `json:"about"` // roll or result
-	Who      string     `json:"who"`   // as stated
+	Who      string     `json:"who"`   // the objector's name, unverified
 	Line     string     `json:"line,omitempty"`
 	Text     string     `json:"text"`
 	At       time.Time  `json:"at"`

@@ -10,9 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Certify validates a certified result against the notice: the platform must be the announced one. It overwrites the
-// total in c with that of the frozen roll, whatever the certificate says, because the quorum is a fraction of that
-// total.
+// Certify refuses a certified result unless it is from the announced platform and fits the frozen roll; it stores nothing. It
+// sets c.Platform to the announced spelling, and c.Totals.All to the roll's total, of which the quorum is a fraction.
 func (p Poll) Certify(c *Certified) error {
 	switch {
 	case p.Platform == "":

@@ -14,8 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkpointText returns the signed text: origin, size, root, and the time, so that the signing time cannot be
-// disputed.
+// checkpointText returns the text to sign for a checkpoint: origin, size, root and signing time, one on each line.
 func checkpointText(origin string, size int64, root tlog.Hash, at time.Time) string {
 	return fmt.Sprintf("%s\n%d\n%s\nat %s\n", origin, size, root, at.UTC().Format(leafTime))
 }
@@ -29,6 +28,7 @@ func signCheckpoint(s Secret, number string, size int64, root tlog.Hash, at time
 	return Checkpoint{Size: size, Root: hex.EncodeToString(root[:]), Note: signed, At: at}, nil
 }
 
+// signNote signs text with the checkpoint key of poll number, and returns text and signature in the format of sumdb/note.
 func signNote(s Secret, number, text string) (string, error) {
 	signer, err := s.Signer(Origin(number))
 	if err != nil {

@@ -67,13 +67,13 @@ func forEachPoll(ctx context.Context, list func(context.Context) ([]string, erro
 	return failures
 }
 
-// Checkpoint returns a checkpoint of the whole ledger: the last one if nothing was added since, or a new one.
+// Checkpoint returns a checkpoint of the whole ledger, and signs and stores a new one if the ledger has grown: see signAndCopy.
 func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoint, error) {
 	return k.signAndCopy(ctx, number, true)
 }
 
-// signAndCopy returns the newest checkpoint of a poll, signing one if the ledger has grown, and saves it outside the database
-// too. It signs an empty ledger only if demanded.
+// signAndCopy returns a poll's newest checkpoint, signing one if the ledger has grown, and saves it in Copies. Unless demanded,
+// it returns the zero Checkpoint for an empty ledger. If signed entries are missing, it suspends the poll and refuses.
 func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.loadVerifiedPoll(ctx, number)
 	if err != nil {
@@ -140,8 +140,8 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 	return c, nil
 }
 
-// Proof returns the inclusion proof of the ballot with a tracker, against the last checkpoint. For a ballot that no
-// checkpoint covers yet, it returns a refusal that asks to try later.
+// Proof returns the inclusion proof of the ballot with a tracker. If no checkpoint covers the ballot yet, it signs one, or
+// refuses with a request to try later while the last one is younger than minCheckpointAge.
 func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof, error) {
 	poll, err := k.Store.Poll(ctx, number)
 	if err != nil {
@@ -192,8 +192,8 @@ func (l *Ledger) lastCheckpoint() *Checkpoint {
 	return l.last
 }
 
-// cachedLedger returns a poll's cached ledger, and evicts the least recently used ones when too many leaves are in memory.
-// A cached ledger is invalid after an older backup was restored.
+// cachedLedger returns a poll's cached ledger, or caches an empty one if there is none or a gap was detected since it was cached.
+// It evicts the least recently used ledgers beyond maxCachedLeaves.
 func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -75,8 +75,8 @@ func randomScalar() *edwards25519.Scalar {
 	return reduceToScalar(wide[:])
 }
 
-// Commit returns a commitment to a choice in poll number. The salt, in hexadecimal, goes only on the voter's receipt;
-// sealed, C with its proof in base64, is public.
+// Commit makes a Pedersen commitment to a choice in poll number. salt, in hexadecimal, opens it and goes only on the voter's
+// receipt. sealed is public: the commitment and the proof that it holds a valid choice, in base64.
 func Commit(number string, c Choice) (salt, sealed string) {
 	chosen := slices.Index(choices, c)
 	if chosen < 0 {

@@ -39,7 +39,7 @@ func stripAreaFormatting(text string) string {
 	return text
 }
 
-// expandStoredNumber rewrites a spreadsheet's stored number without an exponent, rounded to exactDigits. It uses no floats.
+// expandStoredNumber rewrites a spreadsheet's number without an exponent, rounded to exactDigits; false means it is malformed.
 func expandStoredNumber(text string) (string, bool) {
 	mantissa, power, scientific := strings.Cut(strings.ToUpper(text), "E")
 	exponent := 0

@@ -144,7 +144,8 @@ func FullExport(ctx context.Context, w io.Writer, r Reader, s Secret, number str
 	return writeExport(ctx, w, r, s, poll)
 }
 
-// writeExport writes the export of a counted poll with the result that poll holds, and signs it.
+// writeExport writes and signs the export of poll with poll.Result. It refuses a certified result from an official platform, a
+// poll that is not counted, and a ledger whose last leaf is not signed yet.
 func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
 	number := poll.Number
 	switch {
@@ -233,7 +234,7 @@ func newHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 // exporter writes lines and remembers the first error, which signAndFlush returns.
 type exporter struct {
 	out *bufio.Writer
-	sum hash.Hash // of everything written
+	sum hash.Hash // the SHA-256 of everything written
 	enc *json.Encoder
 	err error
 
@@ -253,7 +254,7 @@ func (e *exporter) writeLine(v any) {
 	}
 }
 
-// writeRoll writes the masked roll and its fingerprint: the SHA-256 of one line a voter, its fields separated by tabs.
+// writeRoll writes the masked roll and its SHA-256 fingerprint. With signed, the lines say who signed for a ballot paper.
 func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signed bool) error {
 	sum, count, after := sha256.New(), int64(0), ""
 	var text []byte
@@ -281,7 +282,7 @@ func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signe
 	return e.err
 }
 
-// writeLists writes the two lists of a sealed vote, and the sums of salts that open their totals.
+// writeLists writes a sealed vote's lists of voters and of ballots, and the sums of salts. See BuildLists for signed.
 func (e *exporter) writeLists(ctx context.Context, r Reader, number string, signed bool) error {
 	var line struct {
 		Listed ListedVoter `json:"listed"`

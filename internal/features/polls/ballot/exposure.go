@@ -37,7 +37,7 @@ func ExposureOf(areas []int64) Exposure {
 	return e
 }
 
-// VotersExposure analyses a roll by its voters, so an owner of several homes counts with their total area.
+// VotersExposure returns ExposureOf the voters' areas. An owner of several homes counts once, with their total area.
 func VotersExposure(voters []Voter) *Exposure {
 	areas := make([]int64, len(voters))
 	for i, v := range voters {
@@ -46,7 +46,7 @@ func VotersExposure(voters []Voter) *Exposure {
 	return new(ExposureOf(areas))
 }
 
-// Reveals reports whether exact area totals can reveal a choice that the head counts do not.
+// Reveals reports whether exact area totals can reveal a choice that the head counts do not. Unknown areas are assumed to.
 func (p Poll) Reveals() bool {
 	return p.Options.Counting == rules.ByOwner && (p.Exposure == nil || p.Exposure.Areas > 1)
 }

@@ -73,8 +73,8 @@ func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number s
 	return nil
 }
 
-// loadVerifiedPoll returns a poll and the external checkpoints that its ledger is consistent with. If signed entries are missing,
-// it stores the gap, suspends the poll and returns a refusal.
+// loadVerifiedPoll returns a poll and the checkpoints in Copies that its ledger matches. If signed entries are missing, it stores
+// the gap and suspends the poll. It refuses a suspended poll, and does not compare a counted, final or void one.
 func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {
@@ -161,7 +161,7 @@ func (k *Checkpointer) extendsCheckpoint(ctx context.Context, p Poll, c Checkpoi
 	return err == nil && hex.EncodeToString(root[:]) == c.Root, err
 }
 
-// saveCopy stores a checkpoint outside the database, unless another process has stored a later one there.
+// saveCopy writes c to Copies, if set, unless one of kept, the checkpoints that were read from there, covers more leaves.
 func (k *Checkpointer) saveCopy(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil

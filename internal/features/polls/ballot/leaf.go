@@ -36,7 +36,7 @@ func LeafText(number, pseudonym string, n int, c Choice, w rules.Weight, ch Chan
 		leafBallot, number, pseudonym, n, c, w.Heads, w.Area, ch, at.UTC().Format(leafTime), rule)
 }
 
-// SaltLeaf returns the ledger entry of a ballot in a sealed vote. The salt comes from Commit.
+// SaltLeaf converts text from LeafText to the ledger entry of a sealed vote, by appending the salt from Commit.
 func SaltLeaf(text, salt string) string {
 	return leafSalted + strings.TrimPrefix(text, leafBallot) + "salt " + salt + "\n"
 }
@@ -51,7 +51,7 @@ func splitSalt(text string) (plain, salt string) {
 	return leafBallot + body, strings.TrimSuffix(salt, "\n")
 }
 
-// ListedAs returns the number of a ballot on the published list of ballots, or "" if the vote is not sealed.
+// ListedAs returns the number under which the ballot with this leaf text is published, or "" if the vote is not sealed.
 func ListedAs(text string) string {
 	_, salt := splitSalt(text)
 	if salt == "" {
@@ -60,6 +60,7 @@ func ListedAs(text string) string {
 	return listNumber(salt)
 }
 
+// parseSalt returns the salt in a sealed ballot's leaf text as a scalar.
 func parseSalt(text string) (*edwards25519.Scalar, error) {
 	_, salt := splitSalt(text)
 	b, err := hex.DecodeString(salt)

@@ -21,7 +21,7 @@ type Ledger struct {
 	from   leafReader
 	gaps   int // Poll.Gaps when the ledger was cached
 
-	extending sync.Mutex // one goroutine reads new leaves
+	extending sync.Mutex // lets only one goroutine read new leaves
 	signing   sync.Mutex // one goroutine signs; guards last
 	last      *Checkpoint
 

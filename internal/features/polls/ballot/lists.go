@@ -49,8 +49,8 @@ type Lists struct {
 	Heads, Area string
 }
 
-// BuildLists builds the two public lists of a sealed vote, and stores nothing. read returns a page of voters in roll order; each
-// receives the lines of the first list. With signed, those lines say who signed for a ballot paper.
+// BuildLists builds a sealed vote's public lists of voters and of ballots from the pages of voters that read returns. It passes
+// the lines of the voter list to the callback each; with signed, those lines say who signed for a ballot paper.
 func BuildLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
 	var l Lists
 	sum := sha256.New()

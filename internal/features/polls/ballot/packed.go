@@ -21,6 +21,7 @@ func homeTexts(l *Line) [7]*string {
 // ownerTexts returns pointers to the text fields of an owner that newVoter needs.
 func ownerTexts(o *Owner) [2]*string { return [...]*string{&o.Name, &o.Person} }
 
+// add appends only those fields of l that newVoter needs: homeTexts, Developer and the ownerTexts of each owner.
 func (p *packedLines) add(l Line) {
 	for _, text := range homeTexts(&l) {
 		p.writeText(*text)

@@ -71,7 +71,7 @@ func checkCertified(p Poll) error {
 	return nil
 }
 
-// checkObjectionsAnswered refuses while an objection about the roll or the result is open. to names that subject in Chinese.
+// checkObjectionsAnswered refuses while an objection is unanswered. about is "roll" or "result"; to is that word in Chinese.
 func checkObjectionsAnswered(ctx context.Context, r Reader, number, about, to string) error {
 	objections, err := r.Objections(ctx, number, about)
 	if err != nil {

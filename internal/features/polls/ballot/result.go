@@ -26,7 +26,7 @@ func (p Poll) PublicResult() *Result {
 	return &r
 }
 
-// Withholds reports whether r has only the outcome of a test and not its figure. Participation by area is never
+// Withholds reports whether r hides the figure of test t and shows only whether it was met. Participation by area is never
 // withheld: it follows from the public list of who voted.
 func (r Result) Withholds(t rules.TestResult) bool {
 	return r.AreasWithheld && t.Measure == rules.Area && !t.Quorum()
@@ -55,8 +55,8 @@ func (r Result) Marks() string {
 	return strings.Join(marks, "；")
 }
 
-// Tally returns the result as text: the outcome first, then each test's fraction. The text goes into notices, messages
-// and the case's record, so call it on a PublicResult.
+// Tally returns the summary of the result, with head counts and a text of the outcome and each test's fraction. The text goes
+// into notices, messages and the case's record, so call Tally on a PublicResult.
 func (r Result) Tally() Tally {
 	var all, short []string
 	for _, test := range r.Verdict.Tests {

@@ -29,11 +29,11 @@ type checker struct {
 type draft struct {
 	row     *table.Row
 	line    Line
-	numbers []identity.Number // of the owners, as complete as the file has them; never stored
-	adult   []roll.Adulthood  // of the owners
+	numbers []identity.Number // the owners' identity numbers, as complete as the file has them; never stored
+	adult   []roll.Adulthood  // when each owner comes of age
 }
 
-// addCurrentLines adds the lines of the current version as the first drafts, so that the file's rows are compared with them.
+// addCurrentLines puts the stored roll's lines into k.drafts, so that they are kept and the file's rows are compared with them.
 func (k *checker) addCurrentLines() {
 	for _, l := range k.Current {
 		l.Owners = slices.Clone(l.Owners)
@@ -46,7 +46,8 @@ func (k *checker) addCurrentLines() {
 	}
 }
 
-// readRows parses every row of the file into a draft, and rejects rows that are invalid or contradict each other.
+// readRows parses the file's rows into k.drafts, and rejects those that are invalid or contradict each other. In a roll of owners
+// it first merges the rows of co-owners and moves parking spaces to rows of their own.
 func (k *checker) readRows() {
 	k.addressColumns().Read(k.Table)
 	if k.Counting == rules.ByOwner {
@@ -230,8 +231,8 @@ func (k *checker) generateCode(l Line) string {
 	return home
 }
 
-// readDelivered reports whether a home was handed over to its buyer. It assumes so if the file has no information on it. If the
-// row is ambiguous it asks the user, and writes the answer into the row.
+// readDelivered reports whether a home was handed over to its buyer; without information, a sold home was. It rejects the row for
+// an unusable date. If the row is ambiguous it asks the user, and writes the answer into the row.
 func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.fieldText(fieldDelivered), r.fieldText(fieldHandover)

@@ -60,7 +60,7 @@ type layout struct {
 	at   [fields]int // the column of each field; -1: this roll has none
 }
 
-// newLayout returns the columns for a unit of counting. Certificates of title are omitted: only the source of the area is needed.
+// newLayout returns the columns of a roll of owners, households or residents, and refuses any other c.
 func newLayout(c rules.Counting, limits Limits) (layout, error) {
 	all := commonColumns()
 	code, ids := &all[fieldCode], &all[fieldIDs]

@@ -63,8 +63,8 @@ func addressOf(l Line) identity.Place {
 	return identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}
 }
 
-// rejectDuplicateHomes rejects homes that are listed under two codes: their area would count twice, or the household would vote twice. In
-// a roll of residents it only unifies the spelling of each building, because turnout is shown by building.
+// rejectDuplicateHomes unifies the spelling of each building in the drafts, and rejects homes that are listed under two codes and
+// so would count twice. In a roll of residents, who share homes, it only unifies the spelling.
 func (k *checker) rejectDuplicateHomes() {
 	homes := roll.Homes{Table: k.Table, Places: k.addressColumns(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
 	placed := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Building == "" })
@@ -94,8 +94,8 @@ func (k *checker) rejectDuplicateResidents() {
 	}
 }
 
-// checkBuyerKeys rejects lines whose buyer key does not match their owners. A key too many splits one buyer into two heads, a key
-// too few makes two buyers one (最高法建筑物区分所有权解释第九条). The developer's units are one head whatever their keys.
+// checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条).
+// If only some lines have a key, it rejects the smaller group. It skips the units for which the developer votes.
 func (k *checker) checkBuyerKeys() {
 	keyed, keyless, first := 0, 0, -1
 	for i, d := range k.drafts {
@@ -142,7 +142,7 @@ func (k *checker) checkBuyerKeys() {
 	}
 }
 
-// sameOwners compares the owners of two units, by their names alone where an id is missing.
+// sameOwners reports whether two lines have the same set of owners. If any owner lacks an id, it compares only the names.
 func sameOwners(a, b Line) bool {
 	if hasAllOwnerIDs(a) && hasAllOwnerIDs(b) {
 		return ownerSetKey(a) == ownerSetKey(b)

@@ -19,7 +19,7 @@ const (
 // Limits bounds the resources that reading one file may use.
 type Limits = table.Limits
 
-// DefaultLimits returns the server's limits.
+// DefaultLimits returns the largest file size and numbers of rows and columns that the server accepts for a roll.
 func DefaultLimits() Limits {
 	return Limits{File: 10 << 20, Unpacked: 32 << 20, Rows: 200_000, Columns: 64}
 }
@@ -29,16 +29,16 @@ type Report struct {
 	table.Summary
 	Lines []Line // the whole roll: those that are kept, then the good ones of the file in its order
 	Kept  int    // lines of the current version, to which the file is added
-	Rows  int    // good and rejected ones of the file
-	Area  int64  // of Lines, 0.01 m²
+	Rows  int    // the number of rows in the file, good or rejected
+	Area  int64  // the total area of Lines, in 0.01 m²
 }
 
 // Occasion holds the parameters for reading a roll.
 type Occasion struct {
 	Counting rules.Counting
-	Answers  map[string]string // to the questions of an earlier reading, by their IDs
+	Answers  map[string]string // the user's answers to the questions of an earlier reading, by question id
 	Key      identity.Key      // for the digests in Owner.Person: see Secret.People
-	Day      calendar.Date     // of the import, to which ages are computed; zero: nobody's age is looked at
+	Day      calendar.Date     // the day of the import, at which ages are computed; zero: ages are not checked
 	Current  []Line            // the newest version of the roll
 	// Add: the file is added to Current and does not replace it. A file of corrections always is.
 	Add bool

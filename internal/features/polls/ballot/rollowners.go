@@ -15,7 +15,8 @@ const maxOwners = 100
 // shareInName matches a share written inside a name: 张三（50%）.
 var shareInName = regexp.MustCompile(`[0-9][%％]`)
 
-// readOwners reads the names with their ids and shares, one for each name. An unsold home needs no name: it is the developer's.
+// readOwners reads the owners' names, ids, ages and shares into the draft, and rejects the row if they are invalid or do not
+// match in number. An unsold home needs no name: it is the developer's.
 func (r rowReader) readOwners() {
 	switch text := r.fieldText(fieldNames); {
 	case r.draft.line.Developer && (text == "" || text == unsoldName):
@@ -94,7 +95,7 @@ func (r rowReader) readAges() {
 	}
 }
 
-// checkHolding checks that the owners match the form of ownership, that the voter is an owner, and that the buyer is identifiable.
+// checkOwnership rejects the row unless its owners fit the column 持有方式, its voter is an owner and its buyer is identifiable.
 func (r rowReader) checkHolding() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {

@@ -20,8 +20,8 @@ type rollPerson struct {
 	hasVariants bool   // name and id are written in several ways
 }
 
-// identifyPeople decides which owners are the same person, while the identity numbers are still unmasked. It sets Owner.Person
-// where the stored name and masked id would not be enough to tell.
+// identifyPeople decides which owners are the same person, asking the user in doubt, and sets Owner.Person where name and masked
+// id would not tell. It rejects the rows whose numbers findFilledDownNumbers finds.
 func (k *checker) identifyPeople() {
 	type place struct{ draft, owner int }
 	var mentions []identity.Mention
@@ -161,7 +161,8 @@ func collectNumberDigests(lines []Line) map[string]string {
 	return before
 }
 
-// newMention describes owner i of a line for identity.Compare. For a unit that the developer votes for, only the name is used.
+// newMention converts o, owner i of d, for identity.Compare; before is from collectNumberDigests. For a unit that the developer
+// votes for, it leaves the identity number out.
 func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
 	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
@@ -186,7 +187,8 @@ const (
 	answerNo  = "no"
 )
 
-// askSamePerson asks the user whether owner i of a is owner j of b. Two stored lines are compared without a question.
+// askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
+// oneNumber means that their identity numbers match while their names differ.
 func (k *checker) askSamePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	x, y := a.line.Owners[i], b.line.Owners[j]
 	if a.row.IsStored() && b.row.IsStored() {

@@ -61,7 +61,7 @@ func (k *checker) homeKey(row *table.Row) string {
 	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
 }
 
-// isCoOwnerRow reports whether a row repeats an earlier row's home for another owner, as land registers do. It asks the user.
+// isCoOwnerRow reports whether row names co-owners of the same home's row before. If all names differ, it asks; the default is yes.
 func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
 	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
 	named := func(n string) bool {

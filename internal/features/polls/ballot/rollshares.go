@@ -48,7 +48,7 @@ func parseShare(share string) (num, den string) {
 	return num, den
 }
 
-// readShareTexts returns the shares as they are written, one for each owner.
+// readShareTexts splits the cell of shares into their texts. It rejects the row if the spreadsheet may have made a date of it.
 func (r rowReader) readShareTexts() []string {
 	text := r.fieldText(fieldShares)
 	if text == "" {
@@ -62,7 +62,7 @@ func (r rowReader) readShareTexts() []string {
 	return identity.Parts(text)
 }
 
-// readShares parses the shares into owners, and rejects them unless they add up to 1.
+// readShares sets each owner's Num and Den from shares, and rejects the row unless all are valid and add up to 1.
 func (r rowReader) readShares(owners []Owner, shares []string) {
 	sum, hint := new(big.Rat), ""
 	for i, share := range shares {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// RollFile writes a roll as a .csv file that round-trips through ReadRoll.
+// RollFile returns the lines as the content of a .csv file that ReadRoll reads back unchanged.
 func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	l, err := newLayout(c, DefaultLimits())
 	if err != nil {

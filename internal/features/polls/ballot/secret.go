@@ -69,8 +69,8 @@ func (d deriver) code(number, voter string) string {
 // Digest is the stored hash of a personal code.
 type Digest [sha256.Size]byte
 
-// Codes yields the voter number and the digest of the voting code for voters 1 to voters. The codes do not depend on who the
-// voters are.
+// Codes yields the voter number and the digest of the voting code for each of the first voters positions on the roll. A code
+// depends only on the position, not on who the voter is.
 func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
 		keys := s.deriver()

@@ -69,8 +69,8 @@ const SheetLate SheetState = "late"
 // Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
 func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
 
-// IsWitness reports whether a person is the witness of a door ballot. Without the witness's account it goes by the name, which in an
-// entry has a qualifier if the district has a namesake: 张伟（区财政局）.
+// IsWitness reports whether a person is the witness of a door ballot. If the sheet has no account of the witness, it compares
+// name instead of user, ignoring a qualifier that tells namesakes apart: 张伟（区财政局）.
 func (s Sheet) IsWitness(user, name string) bool {
 	if s.WitnessUser != "" {
 		return user == s.WitnessUser

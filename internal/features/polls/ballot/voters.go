@@ -31,9 +31,8 @@ func DeliveryOrder(lines []Line) []int32 {
 	return order
 }
 
-// BuildVoters groups the lines of a roll into voters, one per head, numbered from 0001 in the order of their first
-// units. In a larger roll all numbers are padded to the same width, so they sort as text. It also returns the roll's
-// total weight and the codes of the units that do not count.
+// BuildVoters groups the lines of a roll into voters, each entitled to one ballot, and numbers them (see VoterNo) in the
+// DeliveryOrder of their first units. It also returns the roll's total weight and the codes of the units that do not count.
 func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
 	order := DeliveryOrder(lines)
 	each := func(yield func(Line, error) bool) {
@@ -58,8 +57,8 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 	return voters, roll.Total, roll.Excluded, nil
 }
 
-// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into heads. It also returns the lines for a second pass, reduced
-// to the fields that newVoter needs.
+// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into one entry (head) for each voter. It also returns
+// the lines for a second pass, reduced to the fields that newVoter needs.
 func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
 	units := make([]rules.RollUnit, 0, n)
 	var kept packedLines
@@ -160,7 +159,7 @@ func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	return u
 }
 
-// newVoter builds the voter of one head from its lines, without a number or pseudonym.
+// newVoter builds the voter of entry e, without number or pseudonym. It refuses lines that name different people to vote.
 func newVoter(e rules.RollEntry, lines []Line) (Voter, error) {
 	v := Voter{Key: e.Key, Units: e.Units, Building: lines[0].Building, Weight: e.Weight, Developer: e.Developer}
 	people := lines
@@ -221,7 +220,7 @@ func formatAddress(l Line) string {
 	return b.String()
 }
 
-// maskCode hides which unit of a floor it is: 1-1-1**.
+// maskCode replaces the last two characters of a unit's code with stars: 1-1-101 becomes 1-1-1**.
 func maskCode(code string) string {
 	last := []rune(code[strings.LastIndex(code, "-")+1:])
 	keep := max(0, len(last)-2)

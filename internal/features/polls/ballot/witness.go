@@ -79,7 +79,7 @@ func (c Courier) sendPoll(ctx context.Context, number string) error {
 	return err
 }
 
-// claimDueSendings leases the deliveries of a poll's last checkpoint that are due.
+// claimDueSendings leases, until the given time, and returns the deliveries of a poll's last checkpoint that are due at now.
 func (c Courier) claimDueSendings(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {

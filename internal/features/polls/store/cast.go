@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Cast stores a batch of ballots in one transaction; each is accepted or refused on its own. After a database error none is stored, and each
-// result has that error.
+// Cast stores a batch of ballots in one transaction; each is accepted or refused on its own, and a paper ballot is always refused
+// because it needs double entry. After a database error none is stored, and each result has that error.
 func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.Time) time.Time) []ballot.Accepted {
 	ends := make([]ballot.Accepted, len(casts))
 	// The first attempt does not look up the request of a voter's first ballot, which is slow until PostgreSQL has statistics of a
@@ -95,7 +95,7 @@ func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	return p.accept(v, c)
 }
 
-// replayReceipt returns the receipt for a repeated request, even after the close. It refuses if the ballot differs from the leaf.
+// replayReceipt returns the receipt of leaf r for a repeated request, even after the close. It refuses if c differs from r.
 func (r leafRow) replayReceipt(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
 	agent, err := people.DecryptAgent(r.Proxy)
 	if err != nil {
@@ -125,7 +125,7 @@ func (p *pollBallots) checkBallot(c ballot.Cast, untimely error) (*voterRow, err
 	return v, p.checkProxy(c)
 }
 
-// validateCast makes the checks that do not need the poll.
+// validateCast refuses a ballot with an unstorable text, no idempotency key, or an unknown choice or channel.
 func validateCast(c ballot.Cast) error {
 	if err := db.CheckText(append([]string{c.Request, c.Proxy, c.Signed, c.By.Name, c.Second.Name}, c.Files...)...); err != nil {
 		return err
@@ -179,7 +179,7 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投", v.No, counts.Label())
 }
 
-// checkProxy validates the proxy, and limits how many voters one person represents (domain: 潍坊, an owner three at most).
+// checkProxy refuses a proxy who is the voter, has an unknown voter number, or would exceed Terms.Proxies (domain: 潍坊, three).
 func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	agent := ballot.AgentKey(c.Proxy)
 	switch {

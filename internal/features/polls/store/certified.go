@@ -23,9 +23,9 @@ func sameResult(a, b ballot.Certified) bool {
 	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
 }
 
-// SaveCertified stores the certified result of an official platform. Until it is confirmed its author may enter it anew. It is confirmed
-// when two people have entered the same, so a third person can settle a disagreement. The audit log keeps each entry, also one that
-// differs and is refused.
+// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people have entered
+// the same; a third may settle a disagreement. Until then the first person may correct it. An entry that differs is stored and
+// refused. The audit log keeps each entry.
 func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
 	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
 		return err

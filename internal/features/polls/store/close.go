@@ -12,9 +12,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. They can if one waits for its
-// second entry or, until the given time, if lateEntry is set; otherwise it closes the ledger. It is idempotent, and refuses
-// before the close.
+// EndVoting stops the receipt of ballots, and reports whether the ledger stays open for entering paper ballots. It stays open if
+// an entered ballot is unfinished or if lateEntry is set, which allows new entries before until; otherwise it is closed.
+// EndVoting is idempotent, and refuses before the end of the voting window. clock converts the database's time to case time.
 func (w *Writer) EndVoting(
 	ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
 ) (entering bool, err error) {
@@ -47,7 +47,7 @@ func (w *Writer) EndVoting(
 	return entering, err
 }
 
-// ClosePoll appends the closing leaf once the window is over by the database's clock. A closed ledger stays as it is.
+// ClosePoll closes the ledger, unless it is closed, and returns the poll. It refuses for the same reasons as closePoll.
 func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.Time) time.Time) (ballot.Poll, error) {
 	var closed ballot.Poll
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -106,7 +106,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
-// closeLedger sets aside the overtaken sheets, counts the ballots, appends the closing leaf and marks p as closed.
+// closeLedger sets aside all unfinished sheets of voters with a ballot, counts the ballots, appends the closing leaf and closes p.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err

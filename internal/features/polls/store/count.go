@@ -14,7 +14,7 @@ import (
 
 type voterTally struct {
 	heads, area int64
-	n           int64 // of the newest ballot found; 0: none
+	n           int64 // the version of the newest ballot found, or 0 if there is none
 	choice      ballot.Choice
 	signed      bool
 }
@@ -72,7 +72,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	return row.totals(counting), nil
 }
 
-// CountedVoters lists the voters of a sealed vote with the ballots that count, in the order of their numbers, after a number.
+// CountedVoters lists the voters whose numbers follow after, in order, each with the ballot that counts, if the voter has one.
 func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
 	return readCountedVoters(r.db.Read(ctx), number, after, limitOrDefault(limit))
 }

@@ -25,7 +25,7 @@ type leafRow struct {
 	At          int64
 	Text        string
 	Tracker     string
-	Sealed      string // of a sealed vote: see ballot.Commit
+	Sealed      string // set only in a sealed poll: see ballot.Commit
 	ByActor     string
 	SecondActor string
 	Proxy       string
@@ -48,9 +48,9 @@ func (r leafRow) receipt() (ballot.Receipt, error) {
 	}, nil
 }
 
-// lockBallots locks the polls of the ballots, always in the order of their numbers, and reads what is needed to validate the
-// ballots. It reads the clock after locking, so a ballot that waited for the lock until after the close is late. For hopeful see
-// loadAcceptedRequests.
+// lockBallots locks the ballots' polls, in the order of their numbers, and their attachments, and loads what validation needs.
+// Unknown polls are left out. It reads the clock after locking, so a ballot that waited for the lock beyond the close is late.
+// hopeful skips the search for a repeated request if the voter has no ballot yet.
 func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballotTx, error) {
 	tx := script.TX
 	b := &ballotTx{script: script, polls: map[string]*pollBallots{}}
@@ -130,7 +130,7 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 	return p.loadRepresented(tx, agents)
 }
 
-// loadAcceptedRequests loads the leaves of requests that were accepted before. With hopeful it skips voters without a ballot.
+// loadAcceptedRequests puts the casts' requests that the ledger has into p.accepted. hopeful skips voters without a ballot.
 func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
 	var requests []string
 	for _, c := range casts {
@@ -183,7 +183,7 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	return nil
 }
 
-// loadSignedListVoters notes which of the given door ballots are backed by a signed list.
+// loadSignedListVoters adds to p.onSignedList the voters whose ballots at the given ledger indexes have a signature list attached.
 func (p *pollBallots) loadSignedListVoters(tx *gorm.DB, leaves []int64) error {
 	if len(leaves) == 0 {
 		return nil

@@ -34,7 +34,8 @@ func (r letterRow) toLetterRun() (ballot.LetterRun, error) {
 	}, nil
 }
 
-// AddLetters logs that letters with personal codes were exported. A page that continues the same person's last one joins its run.
+// AddLetters logs the export of one page of letters with voting codes; after is the voter number that precedes the page. A page
+// that continues the latest run, with the same user and filter, joins it. It refuses before the roll is frozen and after voting.
 func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error {
 	if err := db.CheckText(l.By, l.Name, l.Building, l.First, l.Last, after); err != nil {
 		return err

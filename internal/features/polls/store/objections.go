@@ -106,7 +106,7 @@ func (w *Writer) loadObjection(tx *gorm.DB, number, id string) (ballot.Objection
 	return o, true, err
 }
 
-// AnswerObjection answers an objection, once.
+// AnswerObjection stores o's answer on the objection with o.ID. Repeating the answer changes nothing; another answer is refused.
 func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Objection) error {
 	if err := db.CheckText(o.Answer, o.By); err != nil {
 		return err

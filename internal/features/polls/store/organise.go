@@ -31,7 +31,7 @@ func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.V
 	})
 }
 
-// NameCanvassers replaces the people who may take ballots at the door. It is idempotent.
+// NameCanvassers replaces the people who may take ballots at the door, and audits the change. It refuses once the poll is over.
 func (w *Writer) NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error {
 	text, err := db.Encode(people)
 	if err != nil {

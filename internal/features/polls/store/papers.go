@@ -31,7 +31,7 @@ func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error
 		ids = append(ids, ballot.AttachmentIDs(c.Files, c.Signed)...)
 	}
 	if len(ids) == 0 {
-		return nil, nil // on the web
+		return nil, nil // web ballots have no attachments
 	}
 	var rows []attachmentRow
 	if err := db.ForUpdate(tx).Where("id IN ?", ids).Order("id").Find(&rows).Error; err != nil {

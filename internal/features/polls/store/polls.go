@@ -83,7 +83,7 @@ func errNoPoll(number string) error {
 	return db.NotFound(ballot.CodePoll, "没有编号为 %.40q 的表决", number)
 }
 
-// PreparePoll creates the poll of a case. It is idempotent.
+// PreparePoll creates the poll of a case. It is idempotent, and refuses if the poll exists with other terms.
 func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	if err := db.CheckText(t.Number, t.Title, t.Question, t.Estate); err != nil {
 		return err
@@ -144,7 +144,7 @@ func (w *Writer) changePollInScript(ctx context.Context, number string, f func(c
 	})
 }
 
-// WithholdAreas makes a poll withhold the area of each choice. It is idempotent, and refused once the poll is announced.
+// WithholdAreas stops a poll from publishing the floor area behind each choice. It is idempotent, and refused once announced.
 func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, row *pollRow) error {
 		p, err := row.poll()
@@ -159,7 +159,7 @@ func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
 	})
 }
 
-// AnnouncePoll sets the announced voting window. It is idempotent, also once the poll is open.
+// AnnouncePoll stores the announced voting window; the roll must be frozen. Once the poll is open, it refuses another window.
 func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -178,7 +178,7 @@ func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes 
 	})
 }
 
-// OpenPoll opens the voting window. It is idempotent, also after an extension.
+// OpenPoll opens voting with the given window; the roll must be frozen. It is idempotent, also after an extension.
 func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -197,7 +197,7 @@ func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time
 	})
 }
 
-// ExtendPoll postpones the end of voting, once for each n.
+// ExtendPoll moves the end of an open poll to closes. n numbers the extensions from 1; repeating an n changes nothing.
 func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error {
 	to := db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -218,7 +218,7 @@ func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes ti
 	})
 }
 
-// VoidPoll cancels a poll whose case ended early.
+// VoidPoll cancels a poll whose case ended early. It refuses if the result is final.
 func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State == string(ballot.Final) {
@@ -229,7 +229,8 @@ func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	})
 }
 
-// SaveResult stores the result of the count. It is idempotent.
+// SaveResult stores the result and marks the poll as counted. It is idempotent, and refuses a different second result. Unless the
+// result is certified, it also refuses while the ledger is open, or if r was counted from another roll or ledger size.
 func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result) error {
 	r.At = db.Clean(r.At)
 	body, err := db.Encode(r)

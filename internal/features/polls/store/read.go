@@ -79,7 +79,7 @@ func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit in
 		number, from, limitOrDefault(limit))
 }
 
-// Overruled reports whether a voter has replaced, on the web, a ballot that was taken at the door.
+// Overruled reports whether any voter of the poll has replaced a ballot that was taken at the door with a web ballot.
 func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	var n int64
 	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM poll_leaves own JOIN poll_leaves before

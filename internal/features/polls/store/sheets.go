@@ -199,7 +199,8 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 	return &receipt, err
 }
 
-// setReceivedTime refuses a ballot that was received after the close, and records the time of receipt with the first entry.
+// setReceivedTime sets doc.Received, if unset, to the stated time if that is past, and otherwise to now or, during late entry, to
+// the last moment of voting. It refuses a stated time at or after the close.
 func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 	closes := db.Moment(p.row.Closes)
 	switch {
@@ -247,8 +248,8 @@ func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	return &receipt, err
 }
 
-// Sheets lists sheets in the order of voters, after a voter; all for the empty state. ballot.SheetAside includes those
-// that were entered anew.
+// Sheets lists the paper ballots in a state, or all for "", of the voters whose numbers follow after, in order.
+// ballot.SheetAside also selects those that were set aside and then entered again.
 func (r *Reader) Sheets(
 	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
 ) ([]ballot.Sheet, error) {

@@ -20,7 +20,7 @@ type sumRow struct {
 	Yes      sum    `gorm:"embedded;embeddedPrefix:yes_"`
 	No       sum    `gorm:"embedded;embeddedPrefix:no_"`
 	Abstain  sum    `gorm:"embedded;embeddedPrefix:abstain_"`
-	Signed   sum    `gorm:"embedded;embeddedPrefix:signed_"` // without a ballot
+	Signed   sum    `gorm:"embedded;embeddedPrefix:signed_"` // voters who signed for a paper and have not voted
 	// The numbers of its voters lie between these two, and so do few others: numbers go building by building.
 	FirstNo, LastNo string
 }
@@ -36,7 +36,7 @@ type sum struct {
 // sumSigned is the pseudo-choice of voters who signed for a ballot paper and have not voted.
 const sumSigned = "signed"
 
-// sumFor returns the sum of a choice or of sumSigned.
+// sumFor returns a pointer to r's running sum for a choice or for sumSigned. Any unknown choice gets the sum of abstentions.
 func (r *sumRow) sumFor(choice string) *sum {
 	switch choice {
 	case string(ballot.Yes):

@@ -96,7 +96,7 @@ func limitOrDefault(limit int) int {
 	return limit
 }
 
-// Voters lists voters in the order of their numbers, after a number.
+// Voters lists the voters who match f and whose numbers follow after, in order, with their personal data decrypted.
 func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) ([]ballot.Voter, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -161,7 +161,7 @@ func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.Roll
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("version DESC"), "the versions of the roll", pollRollRow.version)
 }
 
-// RollLines lists the lines of a version in the order of the roll, after a code; version 0 is the newest.
+// RollLines lists the decrypted lines of a roll version (0: the newest) in order, starting behind the line whose code is after.
 func (r *Reader) RollLines(ctx context.Context, number string, version int, after string, limit int) ([]ballot.Line, error) {
 	if version == 0 {
 		p, err := r.loadPollRow(ctx, number)

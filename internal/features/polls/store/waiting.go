@@ -46,13 +46,13 @@ func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheet
 	})
 }
 
-// loadReplacingSheets returns the unfinished sheets that are to replace a web ballot by a signed list.
+// loadReplacingSheets returns the unfinished sheets that will replace their voter's ballot, because they have a signature list.
 func loadReplacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	return slices.DeleteFunc(docs, func(doc sheetDoc) bool { return doc.Signed == "" }), err
 }
 
-// countWaiting counts the sheets that hold up the count.
+// countWaiting counts the unfinished sheets that block the count: those of voters without a ballot, and those that replace one.
 func countWaiting(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
 	var n int64
 	if err := selectUnfinishedSheets(tx, number, false).Count(&n).Error; err != nil {
@@ -74,7 +74,7 @@ func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.Sheet
 	return c, err
 }
 
-// WaitingSheets returns the sheets that hold up the count: at most limit of voters without a ballot, then those that replace one.
+// WaitingSheets returns the sheets that block the count: up to limit whose voters have no ballot, then all that replace a ballot.
 func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error) {
 	tx := r.db.Read(ctx)
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, false).Limit(limit), r.rolls, number)
@@ -134,7 +134,7 @@ func (w *Writer) SetAside(
 	return doc.Sheet, err
 }
 
-// setAsideOvertaken sets aside the unfinished sheets of voters who have a ballot. The caller has checked that none of them waits.
+// setAsideOvertaken excludes from the count the unfinished sheets of voters with a ballot. None of them may be due to replace it.
 func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Time) error {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	if err != nil || len(docs) == 0 {

@@ -31,7 +31,7 @@ func (r witnessRow) toSent() (ballot.Sent, error) {
 	return s, nil
 }
 
-// WitnessedPolls returns the numbers of the polls that have opened and are not final.
+// WitnessedPolls returns the numbers of the polls whose checkpoints go to witnesses: open, closed or counted ones with a leaf.
 func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
 	return r.listNumbers(ctx, "witnessed polls", "state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)})
 }
@@ -41,7 +41,7 @@ func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, er
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("witness"), "what witnesses have", witnessRow.toSent)
 }
 
-// FailedSendings returns the failing deliveries to witnesses, with their reasons, by poll.
+// FailedSendings returns the failing deliveries of checkpoints to witnesses, by poll number. Final and void polls are left out.
 func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, error) {
 	var rows []witnessRow
 	err := r.db.Read(ctx).Where("failures > 0 AND poll IN (SELECT number FROM polls WHERE state IN ?)",
@@ -57,7 +57,8 @@ func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, 
 	return failed, nil
 }
 
-// ClaimSending takes a lease on a delivery to a witness. It returns false if another process has taken it.
+// ClaimSending leases the delivery of a checkpoint to before.Witness, by moving its next attempt to until. before is the state
+// that the caller has read; the result is false if another process has moved the attempt since.
 func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.Sent, until time.Time) (bool, error) {
 	claimed := false
 	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {

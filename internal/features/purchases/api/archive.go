@@ -162,7 +162,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 	return nil
 }
 
-// linkedCases returns the children of a case, and the cases of its letters that are not its children: each 质疑 that was not admitted.
+// linkedCases returns the children of a case and the other cases filed from its letters (each 质疑 not admitted), if visible.
 func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.Case, err error) {
 	scope := access.From(ctx).Scope
 	family, err := s.Cases.Reader.Family(ctx, scope, c.Number)

@@ -15,6 +15,7 @@ const callKind procedure.Kind = "grant"
 // archiveWords are the words in which the archives of a purchase and of a call differ.
 type archiveWords struct{ round, firm, offer, price string }
 
+// archiveWordsOf returns the Chinese terms for round, firm, offer and price: those of a call for projects, or of a purchase.
 func archiveWordsOf(c record.Case) archiveWords {
 	if c.Kind == callKind {
 		return archiveWords{"征集", "社会组织", "申报书", "申请金额"}

@@ -121,6 +121,7 @@ type ContractRights struct {
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
+// canSeeAnyUnit reports whether the user's scope covers one of the codes. Grants that are limited to some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	return slices.ContainsFunc(codes, func(code string) bool {
 		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
@@ -287,7 +288,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	return v
 }
 
-// addLineActions marks the lines of the view that the session can reverse or review.
+// addLineActions marks the lines that the session can reverse or review, and recomputes Demands on those that await review.
 func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) error {
 	for i := range v.Lines {
 		line := &v.Lines[i]

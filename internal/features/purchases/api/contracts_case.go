@@ -76,7 +76,7 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	return err
 }
 
-// checkVoid refuses to void a book while its case states something that only this book can correct.
+// checkVoid refuses to void a book if its case has recorded its acceptance, termination or settlement, or still lacks a correction.
 func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
@@ -99,7 +99,7 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 	return err
 }
 
-// addCaseState adds to the page of a contract whether it is closed, or whether its case has a correction to record.
+// addCaseState sets v.Small, v.Closed and v.Unrecorded from the contract's case, and clears the rights in v.May if it is closed.
 func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *ContractView) error {
 	kase, err := s.loadContractCase(ctx, b)
 	if err != nil {

@@ -21,7 +21,7 @@ type ContractAwaited struct {
 	SignedKnown bool            `json:"signed_known,omitempty" doc:"the purchase has recorded the date on the paper, so it cannot be changed"`
 }
 
-// listAwaitedContracts lists the signed contracts of open purchases that the session has yet to register.
+// listAwaitedContracts lists the signed contracts that the session has yet to register, from up to 200 open cases of each kind.
 func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
 	list := []ContractAwaited{}
 	who := access.From(ctx)
@@ -118,8 +118,8 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	return blocked, nil
 }
 
-// openAmendment opens the task in which a case records an entry of the book. If the case refuses that now, as during a remedy, its own
-// steps point to the amendment later. Any other error fails the request, which can be repeated safely.
+// openAmendment opens the task in which a case records an entry of the book. It returns nil if the case refuses, as during a
+// remedy, because the case asks for the amendment later. It returns any other error, and the request can be repeated safely.
 func (s *Service) openAmendment(ctx context.Context, number, stage string) error {
 	_, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
 	if procedure.AsError(err) != nil {
@@ -128,7 +128,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string) error
 	return err
 }
 
-// ledgerStep returns a link to the book of a purchase's contract, or to its registration if there is none. label is optional.
+// linkToContractBook returns a link to the book of a case's contract, with label as its text if set, or else to its registration.
 func (s *Service) ledgerStep(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.findContractID(ctx, number)
 	if id == "" {

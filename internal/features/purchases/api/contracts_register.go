@@ -96,7 +96,8 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	return err
 }
 
-// otherPurchases returns what a unit and the units merged into it have bought, except for the contract with that id.
+// otherPurchases returns the purchases from cases that the hooks find for who, plus those in the contract ledgers of unit and of
+// the units merged into it, except for the contract id.
 func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, hooks := range s.Hooks {

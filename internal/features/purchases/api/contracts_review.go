@@ -56,9 +56,9 @@ func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, wh
 	return text + "审批不在本系统里。", err
 }
 
-// recheckReview returns what a case would have required of a pending contract or supplement without a case, by the year's current
-// total, and "" for any other entry. It refuses an approval that brings the purchases below the limit up to that limit; contracts that
-// are not approved do not count towards it.
+// recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or supplement
+// that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval with which the year's
+// below-limit purchases would reach the purchase limit. Contracts that are not approved do not count towards that sum.
 func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
 	b := h.book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {

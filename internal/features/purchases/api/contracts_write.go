@@ -77,13 +77,13 @@ func (s *Service) loadLimits(ctx context.Context, unit, number string) (contract
 	return contracts.LoadLimits(filed.WithFallback(buyer))
 }
 
-// requestKey identifies the entry of a request, so that it is written once however often it is sent.
+// requestKey returns a digest of the request's user and idempotency key, so that a repeated request writes its entry only once.
 func requestKey(ctx context.Context) string {
 	call := rest.CallOf(ctx)
 	return idempotency.Digest(call.User, call.Key)
 }
 
-// appendEntry adds an entry to a book, and returns the book.
+// appendEntry appends e, with request key, actor and time, to book id, and returns the book. The terms in of select the limits.
 func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
 	if err != nil {
@@ -278,8 +278,8 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	return s.getContract(ctx, &in.IDPath)
 }
 
-// requestFollowUp notifies the reviewers of the entry with a key, or opens an amendment task in the contract's case, if the
-// entry needs either.
+// requestFollowUp notifies the reviewers if the entry with the request key awaits review, or else opens the amendment task that
+// the entry needs in the contract's case, if any. b must contain that entry.
 func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
@@ -313,7 +313,7 @@ func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, e
 	return rest.File("合同节点表.xlsx", rest.XLSX, content), nil
 }
 
-// readSchedule reads the milestones of a contract that is to be registered. Nothing is stored.
+// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores nothing.
 func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
 	form := in.RawBody.Data()
 	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)

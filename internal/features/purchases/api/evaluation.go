@@ -108,7 +108,7 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	return done.form, done.findings, err
 }
 
-// loadTypedReport returns the meeting of a case and the report that the session is typing for it.
+// loadTypedReport returns the current evaluation of a visible case, and form as the user's unsent report for its evaluation task.
 func (s *Service) loadTypedReport(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -189,7 +189,8 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 // noSitting is the round of a stage that is not open: no link is valid.
 const noSitting = -1
 
-// evaluationTask returns the latest task of a meeting's stage, or the zero value if the current round has not reached that stage.
+// evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It ignores added
+// tasks, and returns the zero value if there is none.
 func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {
@@ -224,6 +225,7 @@ func (s *Service) evaluationView(ctx context.Context, m meeting, c completedRepo
 	return rest.Answer(v), err
 }
 
+// isLinkValid reports whether a scoring link has not expired and was issued in round sitting of the evaluation stage.
 func (s *Service) isLinkValid(l *committee.Link, sitting int) bool {
 	return l.Sitting == sitting && s.Clock.Engine().Before(l.Until)
 }

@@ -30,7 +30,7 @@ func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOff
 	return all, nil
 }
 
-// findOffer returns the online offer of a bidder, and false if the bidder submitted on paper.
+// findOffer returns the online offer of the firm with that name and credit code, or false if no offer or more than one matches.
 func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	firms := make([]identity.Firm, len(offers))
 	for i, o := range offers {
@@ -42,7 +42,8 @@ func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	return openedOffer{}, false
 }
 
-// findCollusionSigns compares the offers of all bidders, qualified or not. The sums that a call's proposals ask for are not compared: their projects differ.
+// findCollusionSigns returns the signs of collusion among all bidders, qualified or not, and none for an informal evaluation.
+// It does not compare the sums that a call's proposals ask for, because their projects differ.
 func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings purchasing.Standings) ([]purchasing.Sign, error) {
 	if standings.Informal {
 		return nil, nil
@@ -69,7 +70,7 @@ func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings p
 	return committee.Signs(bids, template), err
 }
 
-// buyersTemplate returns what the buyer has published in any round: the description of the need, the attachments and the documents.
+// buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a sign of collusion.
 func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	var ids []string
 	for _, r := range m.tender.Rounds {

@@ -96,7 +96,8 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	expertTemplate.Send(g, s.Logger, status, page)
 }
 
-// admitExpert loads the member with an id. It returns errLink unless proves accepts the member and the link's meeting is still open.
+// admitExpert loads the committee member id with the evaluation and its task. It returns errLink unless the credential check
+// proves accepts the member, the link is valid and its evaluation is still open.
 func (s *Service) admitExpert(ctx context.Context, id string, proves func(*committee.Member) bool) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
 		return v, err
@@ -199,7 +200,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 	return expertPage{next: v.path()}, nil
 }
 
-// admitBrowser is admitExpert for the browser to which the member's link is bound.
+// admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but the bound browser.
 func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
 	if err == nil && !matchesBrowser(g)(&v.member) {
@@ -257,7 +258,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	return page, cmp.Or(err, refused)
 }
 
-// serveExpertFile sends a file of a qualified bidder's offer.
+// serveExpertFile runs sendExpertFile, which sends a member a file of an offer, with a timeout, and shows its error as a page.
 func (s *Service) serveExpertFile(g *gin.Context) {
 	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 	defer cancel()

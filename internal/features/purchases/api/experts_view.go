@@ -70,7 +70,8 @@ func declarationPage(v expertVisit, secret string) expertPage {
 	return page
 }
 
-// scoringPage shows the saved marks, or those that were typed and refused.
+// scoringPage builds a member's page with the offers, the signs of collusion and the saved marks. If typed is not nil, the page
+// shows the marks that it returns instead, with the error messages in wrong.
 func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(committee.Cell) string, wrong map[committee.Cell]string) (expertPage, error) {
 	page, link := newExpertPage("score", v), v.member.Link
 	page.Notice, page.Asked = suppliersPath+"/cg/"+url.PathEscape(v.meeting.Case), v.member.Asked

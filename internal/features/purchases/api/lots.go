@@ -97,7 +97,7 @@ type lotView struct {
 // Divided reports whether the page is that of a project whose offers are made in its lots.
 func (p supplierPage) Divided() bool { return len(p.Lots) > 0 && p.Tender.Project == "" }
 
-// supplierLots returns the lots of a project, also on the page of one of them.
+// supplierLots returns all lots of the purchase that t is or belongs to, each with its public status for the supplier who.
 func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.Supplier) (views []lotView, err error) {
 	project, err := s.Reader.Case(ctx, access.Everything, cmp.Or(t.Project, t.Number))
 	if err != nil {
@@ -119,7 +119,7 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 	return views, err
 }
 
-// addLotStatus sets a lot's path and public status, which also says whether the supplier who has made an offer.
+// addLotStatus sets v.Path and v.Status once the lot has invited suppliers. The status also says if the given supplier has bid.
 func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Supplier) error {
 	c, err := s.Reader.Case(ctx, access.Everything, v.Case)
 	if err != nil {
@@ -148,8 +148,8 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	return nil
 }
 
-// groupLots removes from a list the lots that take offers under their project's notice, and counts them in the project's
-// entry. A lot stays if the supplier has an offer in it, or if it has gone on by itself.
+// groupLots removes from all, in place, the lots that take offers under their parent's notice, and counts them in the parent's
+// entry, which it marks as taking offers. A lot stays if the supplier has bid in it, or if it has a later round or another deadline.
 func groupLots(all []tenderView) []tenderView {
 	at := map[string]int{}
 	for i, t := range all {

@@ -111,7 +111,7 @@ type listedNotice struct {
 	early                   bool
 }
 
-// loadListedNotices returns the notices of a case, oldest first.
+// loadListedNotices returns a case's notices for the home page, oldest first and cached, without a lot's excerpts of its parent's.
 func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.get(c.Number, c.Seq); found {
 		return cached, nil

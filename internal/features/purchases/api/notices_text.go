@@ -17,8 +17,8 @@ import (
 // blankOrigin is a blank to fill in by hand. It is printed if no public URL is configured.
 const blankOrigin = "＿＿＿＿＿＿＿＿"
 
-// printedOrigin returns the origin of the public pages for printed and copied texts. The request's origin would be wrong, because
-// officials often work on an internal address.
+// printedOrigin returns the configured public URL for printed and copied texts, or a blank to fill in if there is none. The
+// request's origin would be wrong, because officials often work on an internal address.
 func (s *Service) printedOrigin() string {
 	return cmp.Or(strings.TrimSuffix(s.PublicURL, "/"), blankOrigin)
 }

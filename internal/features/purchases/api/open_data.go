@@ -148,7 +148,7 @@ func (s *Service) booksOf(ctx context.Context, number string, summaries []contra
 	return books, nil
 }
 
-// prefixOf returns the ocid prefix of a unit's district, unless the request names one.
+// prefixOf returns the ocid (open contracting id) prefix: that of the request, else that of the unit's district, else the default.
 func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -176,8 +176,8 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	return rest.Answer(release), err
 }
 
-// publicReleases returns the public history of a purchase as raw JSON in the standard's schema, because early releases lack fields
-// that the release of a contract has.
+// publicReleases returns the public history of a purchase as Open Contracting (OCDS) releases. They are raw JSON, because early
+// releases lack fields that the release of a contract has.
 func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (*rest.Reply[json.RawMessage], error) {
 	pub := contracts.Publication{URI: "urn:gongzhi:purchase:" + url.PathEscape(in.Purchase)}
 	sources, err := s.loadReleaseSources(ctx, in.Purchase, &pub)

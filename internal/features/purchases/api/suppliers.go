@@ -38,10 +38,10 @@ type supplierPage struct {
 	Who       *bidding.Supplier // nil: nobody has signed in
 	Error     string
 	Done      string    // what has just been done
-	Form      rest.Form // as it was typed, when it was refused
+	Form      rest.Form // the typed input, which a refused form shows again
 	Open      []tenderView
 	Mine      []tenderView
-	Rest      []tenderView // under way, and no offers are taken any more
+	Rest      []tenderView // the running tenders that no longer take offers
 	Tender    *tenderView
 	Lots      []lotView // of the tender, or of the project whose lot it is
 	Letters   []ownLetter
@@ -125,8 +125,8 @@ func (s *Service) supplierPages() http.Handler {
 	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, plainSupplierCookie, pages))
 }
 
-// supplierRoute wraps a page handler; known requires a signed-in supplier. The request's time limit begins once its files have
-// arrived, which takes minutes over a slow line. Only signed-in suppliers' files are read, so that nobody else can fill the memory.
+// supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. known requires a login.
+// Files are read only if takesFiles and the supplier is signed in, to bound memory. The time limit begins after their slow upload.
 func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
@@ -175,7 +175,7 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 	}
 }
 
-// showSupplier renders a page with the message of err, or redirects to page.next.
+// renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set page.next redirects.
 func (s *Service) showSupplier(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {

@@ -31,7 +31,7 @@ func loginPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "login", Title: "供应商登录", Form: form}
 }
 
-// returnForm returns a form that remembers the purchase from which the visitor came to sign in.
+// returnForm returns a form whose only field, cg, is the number of the purchase to which the visitor returns afterwards.
 func returnForm(v supplierVisit) rest.Form {
 	return rest.Form{Values: url.Values{"cg": {v.Query("cg")}}}
 }

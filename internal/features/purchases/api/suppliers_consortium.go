@@ -26,6 +26,7 @@ type memberRow struct {
 
 func (r memberRow) isBlank() bool { return r.Name+r.Code+r.Share == "" && !r.Small }
 
+// memberRows reads all purchasing.MaxMembers consortium rows of the offer form, including the blank ones.
 func memberRows(form rest.Form) []memberRow {
 	rows := make([]memberRow, purchasing.MaxMembers)
 	for i := range rows {
@@ -40,7 +41,7 @@ func memberRows(form rest.Form) []memberRow {
 type memberForm struct {
 	Lead            memberRow
 	Shown, More     []memberRow
-	Typed, TypedAll bool // something was typed; also in More
+	Typed, TypedAll bool // Typed: some row is filled in; TypedAll: a row of More is
 	LeadMayBeSmall  bool
 }
 
@@ -53,7 +54,7 @@ func (p supplierPage) MemberForm() memberForm {
 		TypedAll: slices.ContainsFunc(rows[shown:], typed), LeadMayBeSmall: identity.NonEnterpriseKind(p.Who.Code) == ""}
 }
 
-// Excluded returns why the signed-in supplier cannot take part, or "".
+// Excluded returns why the signed-in supplier cannot take part in a reserved tender, or "" if nothing excludes it.
 func (p supplierPage) Excluded() string {
 	if p.Who == nil || !p.Tender.Reserved {
 		return ""
@@ -83,7 +84,7 @@ func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (me
 	return members, err
 }
 
-// markAgreement marks the agreement among the files of a consortium's offer, which are in the order in which they were sent.
+// markAgreement flags the consortium agreement in o.Files, which has the order of sent. It refuses a consortium without one.
 func markAgreement(o *bidding.Offer, sent []rest.FormFile) error {
 	if len(o.Members) == 0 {
 		return nil

@@ -78,7 +78,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 	return d, nil
 }
 
-// dealingsOf returns the dealings of the units for which buys is true.
+// dealingsOf returns the dealings (letters and opened offers) of the suppliers, by id, with the units for which buys is true.
 func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
 	all, err := s.listTenders(ctx, nil)
 	if err != nil {

@@ -94,8 +94,8 @@ func (s *Service) loadIssuedDocuments(ctx context.Context, number string, who *b
 	return c, readable, err
 }
 
-// isSentBy reports whether a case was made of a letter from a supplier's account. Anybody can register under a credit code, so the code in
-// the case's form proves nothing.
+// isSentBy reports whether case c was filed for a letter from the account who. Anybody can register under a credit code, so the
+// code in the case's form proves nothing.
 func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
 	remedy, err := s.loadRemedy(ctx, c)
 	if err != nil || remedy == nil {
@@ -113,7 +113,7 @@ func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supp
 	return false, err
 }
 
-// loadRemedy returns the 询问, 质疑 or 投诉 that a case is, or nil.
+// loadRemedy returns the details of c if it is a supplier's inquiry, challenge or complaint, and nil for any other case.
 func (s *Service) loadRemedy(ctx context.Context, c record.Case) (*purchasing.Remedy, error) {
 	dossier := s.Hooks[c.Kind].Dossier
 	if dossier == nil {
@@ -123,7 +123,7 @@ func (s *Service) loadRemedy(ctx context.Context, c record.Case) (*purchasing.Re
 	return d.Remedy, err
 }
 
-// sendSupplierDocument sends a document as a Word file.
+// sendSupplierDocument serves the document that the URL names as a Word file, if it is public or addressed to the visitor.
 func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) error {
 	who, err := s.signedInSupplier(ctx)
 	if err != nil {

@@ -21,12 +21,12 @@ type finalView struct {
 	Receipt *receiptView
 }
 
-// finalRounds returns the rounds of final prices that followed a round of offers.
+// finalRounds returns the rounds of final prices that followed the offer round no, from 1. It decrypts the closed ones.
 func (s *Service) finalRounds(ctx context.Context, number string, t purchasing.Tender, no int) ([]bidding.Final, error) {
 	return s.Bidding.Finals(ctx, roundOf(number, t, no), t.Rounds[no-1].Finals)
 }
 
-// ownFinals returns the rounds of final prices to which a supplier was invited, the last one first.
+// ownFinals returns the rounds of final prices after the offer round no to which a supplier was invited, the last one first.
 func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidding.Supplier) (own []finalView, err error) {
 	finals, err := s.finalRounds(ctx, t.Number, t.Tender, no)
 	if err != nil || len(finals) == 0 {
@@ -66,7 +66,7 @@ func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Suppl
 	return own[0].Until, err
 }
 
-// loadFinalPage returns the page of a purchase and its last round of final prices.
+// loadFinalPage returns the page of a purchase and its last round of final prices. It refuses if none has been called.
 func (s *Service) loadFinalPage(ctx context.Context, v supplierVisit) (page supplierPage, f bidding.Final, err error) {
 	if page, err = s.loadTenderPage(ctx, v); err != nil {
 		return page, f, err

@@ -76,7 +76,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 	return own, err
 }
 
-// addLetterProgress adds how far the case of a letter has come, and the opinions that are meant for its sender.
+// addLetterProgress sets v.State from the letter's own case, number, and adds the answer once that case is closed.
 func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已经登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
@@ -160,8 +160,8 @@ type SupplierLetter struct {
 	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
 }
 
-// loadReadableLetters returns the letters about a purchase that the session may read. may reports whether it may also register them;
-// the agent and the examiners of the case only read.
+// loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may reports whether
+// the user may also register them; the agency and the examiners of the case only read.
 func (s *Service) loadReadableLetters(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return nil, c, false, err

@@ -26,7 +26,8 @@ type enclosure struct {
 	content []byte
 }
 
-// checkEnclosures validates the files of a letter, and the quota that they share with the supplier's earlier letters.
+// checkEnclosures validates a letter's files and returns them with digests. It refuses any file in a call for projects, and files
+// that exceed the quota together with those of the supplier's earlier letters.
 func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
 	if len(sent) == 0 {
 		return nil, nil

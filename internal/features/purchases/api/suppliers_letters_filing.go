@@ -22,8 +22,8 @@ type letterFiling struct {
 	who    procedure.Filer
 }
 
-// letterApplication builds the application with which a letter is filed as a case of its own. It returns nil if letters are
-// answered in the case about.
+// letterApplication builds the application that files a letter as a case of its own. about is the purchase's case; the result is
+// nil if its procedure answers letters itself.
 func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
 	registration := s.Hooks[about.Kind].Registration
 	if registration == nil {
@@ -61,7 +61,7 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 	return *filed, nil
 }
 
-// startLetterCase files and starts the case of a letter that has just been stored.
+// startLetterCase files and starts the case of the stored letter id about purchase number, unless such letters get no case.
 func (s *Service) startLetterCase(ctx context.Context, number, id string, files []enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 	return err
 }
 
-// letterNotes returns the intake's findings on a 质疑 that is not answered yet. registered is the number of its case, or "".
+// letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is its case number, or "".
 func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
 	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil

@@ -92,8 +92,8 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	return supplierPage{next: t.Path}, err
 }
 
-// notifyOfMandate notifies the streets that may see a supplier's last mandate that it awaits review. The message is named after the
-// first mandate since the last review, so a street gets it once. It names no purchase.
+// notifyOfMandate tells the streets that may see a supplier's last mandate that it awaits review, without naming a purchase. The
+// deduplication key is the first mandate since the last review, so a street gets the message once.
 func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
 	for first > 0 && all[first-1].Trust() == bidding.Waiting {

@@ -95,7 +95,7 @@ func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
 	}
 }
 
-// queueMessage adds a message to the outbox, unless it is there already.
+// queueMessage queues the mail or SMS to a supplier that ref identifies, unless the outbox already has it.
 func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
 	encoded, err := json.Marshal(ref)
 	if err != nil {
@@ -124,7 +124,7 @@ func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
 	return s.sendEventMessage(ctx, p.ID, ref)
 }
 
-// sendEventMessage sends the message about an event, if it still concerns the supplier.
+// sendEventMessage sends a supplier the message about an event. It returns errOutdated if the event no longer concerns it.
 func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
 	t, err := s.findTender(ctx, ref.Case)
 	if err != nil {
@@ -235,8 +235,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding
 	return all, err
 }
 
-// senderOf returns the supplier whose letter about a purchase became the case registered, or none if that case did not come
-// from a letter.
+// senderOf returns the supplier whose letter about a purchase was filed as the case number registered, as a list of one or none.
 func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {

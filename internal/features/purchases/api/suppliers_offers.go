@@ -27,7 +27,7 @@ func chunks(text string) (groups []string) {
 	return append(groups, text)
 }
 
-// readOffer reads the typed part of an offer, and refuses a supplier who cannot make one.
+// readOffer parses and validates the offer form without its files. It refuses a round that ended early and an ineligible supplier.
 func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
 	t := page.Tender
 	if !t.last.Taking && s.Clock.Now().Before(t.last.Until) { // it ended before its time

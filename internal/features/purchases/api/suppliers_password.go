@@ -93,7 +93,8 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	return next, nil
 }
 
-// deliverResetCode sends a reset code to the supplier with a credit code, if there is one and it can be reached.
+// deliverResetCode stores a new reset code for the supplier with a credit code, and sends it. It silently does nothing if there is
+// no such account, the supplier cannot be reached, or it has recently got maxSentCodes codes.
 func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	who, err := s.findSupplier(ctx, code)
 	if err != nil {
@@ -129,7 +130,7 @@ func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice
 	return "", notify.Choice{}
 }
 
-// sendToSupplier makes one attempt to send a supplier a message. A repeated attempt has the same id.
+// sendToSupplier makes one attempt to mail or text a supplier, with id for deduplication. Lacking an address is a permanent error.
 func (s *Service) sendToSupplier(ctx context.Context, id string, who bidding.Supplier, subject, text string) error {
 	way, choice := s.channelTo(who)
 	if way == "" {
@@ -183,7 +184,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 
 var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
 
-// renewPassword sets a new password in exchange for a reset code. Sessions with the old password end.
+// renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := newPasswordPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
@@ -216,7 +217,7 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-// readNewPassword reads a password that is typed twice.
+// readNewPassword returns the form's new password, and refuses a weak or wrongly repeated one. code is the account's credit code.
 func readNewPassword(form rest.Form, code string) (string, error) {
 	password := form.Get("password")
 	if err := auth.CheckPassword(code, password); err != nil {

@@ -13,6 +13,7 @@ type priceView struct {
 	Above string
 }
 
+// viewSum formats an amount in yuan, in digits and in Chinese capital numerals.
 func viewSum(fen int64) priceView {
 	return priceView{Yuan: rules.Yuan(fen), Words: rules.CapitalYuan(fen)}
 }
@@ -43,7 +44,7 @@ type confirmation struct {
 	Fields url.Values
 }
 
-// newConfirmation starts the confirmation of a form, with the readings of its price if that is ambiguous.
+// newConfirmation returns confirmation data with the typed fields except the price, and the amounts an ambiguous price may mean.
 func newConfirmation(typed url.Values) *confirmation {
 	c := &confirmation{Fields: url.Values{}}
 	for name, values := range typed {

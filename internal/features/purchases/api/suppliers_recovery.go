@@ -63,7 +63,7 @@ type SupplierResetDecision struct {
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed"`
 }
 
-// isWithinUnit reports whether a unit is another one or lies below it.
+// isWithinUnit reports whether unit is the unit above or one of its descendants.
 func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
 }
@@ -134,7 +134,7 @@ func (s *Service) findSupplier(ctx context.Context, code string) (bidding.Suppli
 	return who, err
 }
 
-// resetSubject returns the supplier of a request, or the zero value, and whether the requesting street deals with it.
+// resetSubject returns the supplier whose password r resets (zero without an account), and whether r's street deals with it.
 func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
 	if who, err = s.findSupplier(ctx, r.Code); err != nil {
 		return who, false, err
@@ -143,8 +143,8 @@ func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bid
 	return who, d.has(who.ID), err
 }
 
-// withResetSeat switches the context to the session's most senior post that is concerned with a request, and reports whether there is
-// one.
+// withResetSeat activates the user's post for the reset request r: a confirmer in its district, else the head of its street, else
+// a buyer there. concerned is false if the user holds none of these.
 func withResetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
 	for _, roles := range [][]procedure.Role{access.Confirmers, {procedure.StreetHead}, access.Buyers} {
 		match := func(p record.Post) bool {
@@ -161,7 +161,7 @@ func withResetSeat(ctx context.Context, units map[string]record.Unit, r bidding.
 	return ctx, false
 }
 
-// checkResetDecider returns why the user, in the post that withResetSeat chose, may not decide a request, or nil.
+// checkResetDecider returns why the user's active post may not decide r, or nil. known says that r's street deals with the supplier.
 func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
 	who := access.From(ctx)
 	switch {
@@ -202,7 +202,7 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 	return v, err
 }
 
-// listResets lists the requests of the session's street or district, newest first.
+// listResets lists the latest resetsListed password reset requests of the user's street or district, newest first.
 func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -269,8 +269,8 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	return rest.ReplyOf(s.viewReset(ctx, r))
 }
 
-// checkResetConfirmation refuses to confirm a reset unless the user has just proved identity and is independent of the
-// requester. If the street has no dealings with the supplier, requireNewcomer must pass too.
+// checkResetConfirmation refuses to confirm a reset unless the user has just re-authenticated and is independent of the requester.
+// If the street has no dealings with the supplier (known is false), the supplier must have an account and belong nowhere else.
 func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
 	if !known {
 		if err := s.requireNewcomer(ctx, units, r, who); err != nil {
@@ -283,8 +283,8 @@ func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]r
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit}, record.Act{User: r.By.User, At: r.At})
 }
 
-// requireNewcomer refuses a reset by a street without dealings if the supplier has no account, has dealings with another
-// street, or has submitted offers only in other districts.
+// checkResetWithoutDealings checks a reset that a street requests for a supplier unknown to it. It refuses if the supplier has no
+// account, has dealings with another street, or has submitted offers only in other districts.
 func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// notifyResetDeciders notifies the deciders of a stored request. The message is named after the street's first request for the supplier
-// that is neither decided nor expired, so repeating a request sends none.
+// notifyResetDeciders asks the resetDeciders to review a stored request. The deduplication key is the street's first request for
+// the supplier that is neither decided nor expired, so repeating a request sends no second message.
 func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, district string, known bool) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, r.Code)
 	if err != nil {
@@ -40,8 +40,8 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 	return s.Outbox.QueueMessages(ctx, asks)
 }
 
-// resetDeciders returns the street's head if the street deals with the supplier and has a head who is not the requester.
-// Otherwise it returns the district's confirmers, in whichever of its units they hold their posts.
+// resetDeciders returns who is asked to decide a reset that by requests: the street's head, if the street deals with the supplier
+// (known) and has a head other than the user, and otherwise the district's confirmers in any of its units.
 func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, district string, known bool) (all []procedure.Holder, err error) {
 	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
 	manned, err := s.Reader.Manned(ctx, head, s.Clock.Today())

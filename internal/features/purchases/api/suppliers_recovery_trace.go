@@ -74,7 +74,7 @@ type ownReset struct {
 // resetShownFor is how long every page warns a supplier of a reset.
 const resetShownFor = 30 * 24 * time.Hour
 
-// recentReset returns the time of a supplier's last reset or request, if it is recent.
+// recentReset formats the time of a supplier's last password reset or request, or returns "" if none is within resetShownFor.
 func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if len(all) == 0 || s.Clock.Now().Sub(all[len(all)-1].At) > resetShownFor {
@@ -83,7 +83,7 @@ func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (strin
 	return preciseTime(all[len(all)-1].At), err
 }
 
-// ownResets returns a supplier's resets, newest first, each with what was done until the next one.
+// ownResets returns a supplier's resets and requests, newest first. A reset lists the account's offers and mandates until the next.
 func (s *Service) ownResets(ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates) (list []ownReset, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if err != nil || len(all) == 0 {

@@ -29,6 +29,7 @@ type formerView struct {
 	Files   string // what has become of its files; empty: it had none
 }
 
+// viewFormer formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
 func viewFormer(f bidding.Former, now time.Time) formerView {
 	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
 	if f.Replaced {

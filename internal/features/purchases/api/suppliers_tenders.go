@@ -165,7 +165,7 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	return all, nil
 }
 
-// supplierHome lists the tenders that take offers now, and those in which the supplier has an offer.
+// supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the other running ones.
 func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
 	var open *bool
@@ -195,7 +195,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	return page, nil
 }
 
-// addReceipts adds a supplier's receipts to the tenders. who is nil without a login.
+// addReceipts sets each tender's Receipt to that of the supplier's offer in its last round. It does nothing if who is nil.
 func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
 	if who == nil {
 		return nil
@@ -215,7 +215,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 	return err
 }
 
-// findTender finds a purchase that has invited suppliers.
+// findTender loads a purchase with its public attachments. It returns NotFound unless the purchase has invited suppliers.
 func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found", "没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
@@ -274,7 +274,7 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-// loadTenderPage returns the page of one purchase, without its documents.
+// loadTenderPage returns a purchase's page with the visitor's receipts, letters and results, but without the issued documents.
 func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {

@@ -11,7 +11,7 @@ type uploads struct {
 	running sync.Map // supplier id → channel that is closed at the end
 }
 
-// begin waits for the supplier's running upload. The caller must call end.
+// begin waits until the supplier has no upload running, and registers a new one. The caller must call end to release it.
 func (u *uploads) begin(ctx context.Context, supplier string) (end func(), err error) {
 	done := make(chan struct{})
 	for {

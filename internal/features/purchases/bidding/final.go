@@ -67,8 +67,8 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	return all, nil
 }
 
-// openFinal decrypts the prices of a round that has closed. A price cannot be replaced, so a round is complete once it has one from each
-// invited bidder and none is due on paper.
+// openFinal decrypts the final prices once the deadline has passed, or earlier if every invited bidder has submitted and no paper
+// price is awaited (paperDue), because a price cannot be replaced. Until then closed is false.
 func (s Safe) openFinal(ctx context.Context, f Final, paperDue bool) (prices []Offer, closed bool, err error) {
 	prices, err = s.Open(ctx, f.Round)
 	if refusal := procedure.AsError(err); refusal == nil || refusal.Code != CodeSealed {
@@ -86,7 +86,7 @@ func (s Safe) openFinal(ctx context.Context, f Final, paperDue bool) (prices []O
 	return prices, err == nil, err
 }
 
-// ReadFinal reads a typed final price.
+// ReadFinal parses a final price typed in yuan and returns it in fen. It refuses an invalid amount.
 func ReadFinal(typed string) (int64, error) {
 	fen, err := ReadYuan(typed)
 	if err != nil {
@@ -95,7 +95,7 @@ func ReadFinal(typed string) (int64, error) {
 	return fen, CheckPrice(fen)
 }
 
-// SubmitFinal seals a supplier's final price. Repeating it changes nothing; another one is refused.
+// SubmitFinal seals and stores an invited supplier's final price. A repeat changes nothing; a different or late price is refused.
 func (s Safe) SubmitFinal(ctx context.Context, f Final, who Supplier, fen int64) error {
 	if err := CheckPrice(fen); err != nil {
 		return err

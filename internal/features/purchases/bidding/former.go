@@ -72,7 +72,7 @@ func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map
 	return all, err
 }
 
-// Replaced returns all replaced and withdrawn offers of a round. It refuses before the round's deadline.
+// Replaced closes a round to offers, and returns its replaced and withdrawn ones. It refuses before the round's deadline.
 func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -85,7 +85,7 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	return s.Store.FormerOffersOf(ctx, round)
 }
 
-// Clear deletes the files of former offers whose retention is over, and returns the number of offers. Their records are kept.
+// Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over, and counts them. The records stay.
 func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	due, err := s.Store.UnclearedOffers(ctx, s.Clock)
 	if err != nil {

@@ -23,7 +23,7 @@ type Letter struct {
 	At       time.Time // the time of arrival, by the database's clock
 }
 
-// Key is the id of the command that files the letter as a case. No request can use it, so the letter is filed once.
+// Key returns the id of the command that files the letter as a case. No API request can use this id, so a letter is filed once.
 func (l Letter) Key() string { return "letter." + l.ID }
 
 // Content returns the letter in the form that a procedure reads.

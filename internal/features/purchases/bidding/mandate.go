@@ -63,7 +63,7 @@ func (m Mandate) Last() Verdict {
 	return m.Verdicts[len(m.Verdicts)-1]
 }
 
-// Judge adds a verdict. Repeating the last verdict changes nothing.
+// Judge returns the mandate with v added, unless v repeats the last verdict. It refuses a rejection without a reason.
 func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	v.Why = strings.TrimSpace(v.Why)
 	if !v.Confirmed && v.Why == "" || utf8.RuneCountInString(v.Why) > 200 {

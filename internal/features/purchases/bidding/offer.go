@@ -71,7 +71,7 @@ func CheckPrice(fen int64) error {
 // Bidder returns the name of the supplier, or of its consortium with all members.
 func (o Offer) Bidder() string { return purchasing.BidderName(o.Supplier.Name, o.Members) }
 
-// Check validates the price and the statement.
+// Check validates the price and the statement. It refuses an offer that has neither a statement nor a file.
 func (o Offer) Check() error {
 	if err := CheckPrice(o.Price); err != nil {
 		return err

@@ -41,6 +41,7 @@ func ReadLines(typed string) (all []Line, err error) {
 // budgetLine splits a line into its name and its amount, whose sign and unit may stand apart.
 var budgetLine = regexp.MustCompile(`^(.*?) ((?:人民币 ?)?(?:[¥￥] ?)?[^ ]+?(?: ?[万亿])?(?: ?元整?)?)$`)
 
+// readLine parses one budget line, a name followed by an amount in yuan. It refuses an ambiguous amount.
 func readLine(text string) (l Line, err error) {
 	var name, amount string
 	if m := budgetLine.FindStringSubmatch(strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " ")); m != nil {
@@ -62,8 +63,8 @@ func readLine(text string) (l Line, err error) {
 	return l, nil
 }
 
-// CheckProposal validates an offer as a proposal for a call and returns it normalized. It refuses a project without a
-// name, one that asks for more than the call grants, and a budget whose lines do not add up to the sum.
+// CheckProposal validates an offer as a project proposal and returns it normalized. It refuses a firm where the call admits only
+// social organisations, a missing project name, a sum above the call's maximum, and budget lines that do not add up to the sum.
 func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 	if c.Social && !o.Supplier.Social() {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")

@@ -56,8 +56,8 @@ func (all Mandates) Last() Mandate {
 	return all[len(all)-1]
 }
 
-// Admit reports whether m differs from the mandate in force. It returns an error if m exceeds the quota, or is the same file
-// as a rejected mandate. Replacing a rejected mandate is exempt from the quota.
+// Admit checks whether m may be uploaded, and reports whether its file differs from the last mandate's. It refuses the same file
+// if that mandate was rejected, and a new file beyond the quota. Replacing a rejected mandate is exempt from the quota.
 func (all Mandates) Admit(m Mandate) (differs bool, err error) {
 	last := all.Last()
 	same, rejected := last.ID != "" && last.SHA256 == m.SHA256, last.Trust() == Distrust

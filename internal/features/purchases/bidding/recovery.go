@@ -69,7 +69,7 @@ type Decision struct {
 	Why       string
 }
 
-// Decide applies a decision to a pending request. now is as in State.
+// Decide returns the request with the decision d. It refuses unless r is pending at now (engine time); declining needs a reason.
 func (r Recovery) Decide(d Decision, now time.Time) (Recovery, error) {
 	why := strings.TrimSpace(d.Why)
 	switch {

@@ -20,7 +20,7 @@ type Blobs interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// Safe stores offers encrypted, and decrypts them only after their round's deadline. The API has no other way to read one.
+// Safe stores offers encrypted. Before a round closes it decrypts an offer only for its own supplier. The API has no other access.
 type Safe struct {
 	Store Store
 	Blobs Blobs // holds the files; without it no file can be read
@@ -92,7 +92,7 @@ func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	return s.Store.DropOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Keep: keep}, s.Clock)
 }
 
-// Receipts returns a supplier's receipts, by index in rounds.
+// Receipts returns a supplier's receipts by index in rounds, each with the decrypted offer, even before the deadline.
 func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (map[int]Receipt, error) {
 	at, bidders, err := s.bidderPseudonyms(ctx, rounds, supplier)
 	if err != nil {
@@ -126,7 +126,7 @@ func (s Safe) Unopened(ctx context.Context, r Round) (all []Receipt, err error) 
 	return all, err
 }
 
-// Open decrypts the offers of a round, in order of arrival. It refuses before the round's deadline.
+// Open closes a round to further offers and decrypts them, in order of arrival. Before the deadline it returns CodeSealed.
 func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {

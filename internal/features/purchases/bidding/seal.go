@@ -15,19 +15,19 @@ import (
 // Key encrypts offers at rest, so that the database or a copy of it reveals neither what was offered nor by whom.
 type Key seal.Key
 
-// Keys returns the key of a purchase. A purchase keeps the key under which it was filed across key rotations. The empty number has a
-// key too.
+// Keys returns the key of a purchase, which stays that of its filing across key rotations. For the empty number it returns the key
+// that all purchases share for the blob keys of files.
 type Keys interface {
 	Of(ctx context.Context, number string) (Key, error)
 }
 
-// Of returns k itself, so that one key serves all purchases.
+// Of implements Keys with one fixed key: it returns k for every purchase.
 func (k Key) Of(context.Context, string) (Key, error) { return k, nil }
 
 // NewKey derives the key of offers from the key of a case.
 func NewKey(secret [32]byte) Key { return Key(seal.Key(secret).For("gongzhi offers 1")) }
 
-// derive returns a key for one purpose within one round.
+// derive returns a subkey for one purpose within one round. who is a supplier's id, or "" for a key of the whole round.
 func (k Key) derive(r Round, purpose, who string) seal.Key {
 	if r.Final > 0 {
 		purpose = fmt.Sprintf("final %d %s", r.Final, purpose)
@@ -35,8 +35,8 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 	return seal.Key(k).For(fmt.Sprintf("%s %q %d %q", purpose, r.Case, r.No, who))
 }
 
-// pseudonym returns the name under which a round is stored, or with who that of a supplier within the round. Pseudonyms of
-// two purchases cannot be linked.
+// pseudonym returns the keyed hash under which the supplier who is stored in round r, or the round itself if who is "". Pseudonyms
+// of two purchases cannot be linked.
 func (k Key) pseudonym(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])
@@ -50,6 +50,7 @@ func (k Key) MessageAlias(seq int64, supplier string) string {
 
 func (k Key) roundLock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
+// decrypt decrypts data of round r. owner is the label with which the data was sealed; a mismatch or damage gives CodeBroken.
 func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
 	content, ok := k.roundLock(r).Open(owner, sealed)
 	if !ok {

@@ -22,7 +22,7 @@ const (
 	CodeReset      = "supplier.reset"   // a code for a new password
 	CodeMandates   = "supplier.mandate_quota"
 
-	CodeRecovery   = "supplier.recovery" // a request to reset a password cannot be decided so
+	CodeRecovery   = "supplier.recovery" // the reset request is not pending, or the decision lacks a reason
 	CodeNoRecovery = "supplier.recovery_not_found"
 	CodeSecond     = "supplier.second_person"
 	CodeArea       = "supplier.area" // the street may not reset this supplier's password
@@ -39,7 +39,7 @@ const (
 	CodeChanged = "offer.changed" // another request replaced the offer meanwhile
 	CodeLate    = "offer.late"
 	CodeOver    = "offer.over"   // the purchase has ended before its time
-	CodeSealed  = "offer.sealed" // nobody opens it yet
+	CodeSealed  = "offer.sealed" // the round's deadline has not passed
 	CodeNone    = "offer.not_found"
 	CodeBroken  = "offer.broken" // it was changed in the database, or the installation has another secret
 )

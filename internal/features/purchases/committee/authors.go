@@ -24,8 +24,8 @@ const (
 	maxAuthor     = 40
 )
 
-// Examine returns what is compared of a file: its digest, and the authors in the properties of a Word, Excel or PDF file. An empty file has
-// neither.
+// Examine returns a file's digest and, for Word, Excel or PDF, its authors without preset names such as "admin". The search for
+// collusion compares them. An empty file has neither.
 func Examine(name string, content []byte) File {
 	f := File{Name: name}
 	if len(content) == 0 {
@@ -43,6 +43,7 @@ func Examine(name string, content []byte) File {
 	return f
 }
 
+// officeAuthors returns the creator and the last editor of a Word or Excel file, or nil for other content.
 func officeAuthors(content []byte) []string {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {

@@ -120,7 +120,7 @@ func (m *Member) MatchesSecret(secret string) bool {
 // Declared reports whether the member has declared independence through the present link.
 func (m *Member) Declared() bool { return m.Link != nil && m.Link.Browser != "" }
 
-// UsedBy reports whether a cookie is that of the browser which keeps the link.
+// UsedBy reports whether a cookie is that of the browser to which Declare has bound the member's scoring link.
 func (m *Member) UsedBy(cookie string) bool {
 	return m.Declared() && matchesDigest(m.Link.Browser, cookie)
 }
@@ -139,8 +139,8 @@ func requireReason(why, ask string) (string, error) {
 	return why, nil
 }
 
-// Invite gives the member a new link, which ends the previous one. The holder of a new link can change the marks, so a member who has
-// scored gets one only with a reason.
+// Invite gives the member a new scoring link in place of any earlier one, and stores the digest of secret. It refuses a replaced
+// member. A new link allows changing the marks, so why is required if the member has scored.
 func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	if m.Replaced != "" {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s已经更换。更换错了的，请先撤销更换。", m.Name)
@@ -166,7 +166,7 @@ func (m *Member) Revoke(a Act) {
 	}
 }
 
-// AskToReview records that the member is asked to review the marks. It refuses if the member has no link or no marks.
+// AskToReview asks the member to review the marks; the required text what says which. It refuses without a link or marks.
 func (m *Member) AskToReview(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
@@ -217,7 +217,7 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 	return nil
 }
 
-// Score replaces the member's score sheets, clears a request to review them, and adds the changes to the history.
+// Score replaces the member's sheets, clears a request to review them and logs the changes. It refuses after maxSaves entries.
 func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 	if slices.Equal(m.Sheets, sheets) && m.Asked == "" {
 		return nil

@@ -24,7 +24,7 @@ type Judge struct {
 	Expert bool   `json:"expert"`
 }
 
-// Judge finds a member of the form by name.
+// Judge returns the committee member with that name in r.Judges, and whether there is one.
 func (r Report) Judge(name string) (Judge, bool) {
 	if at := slices.IndexFunc(r.Judges, func(j Judge) bool { return identity.SameName(j.Name, name) }); at >= 0 {
 		return r.Judges[at], true
@@ -32,8 +32,8 @@ func (r Report) Judge(name string) (Judge, bool) {
 	return Judge{}, false
 }
 
-// Complete returns the report with the members' own sheets, the replacements and the signs that were found, each with the decision that
-// was typed for it. Its findings refuse a report that changes a member's marks or leaves them out.
+// Complete returns the report with the members' online sheets, their replacements, and the signs of collusion with their typed
+// decisions. Its findings block a report that changes online marks, omits a member who scores online, or lists a replaced one.
 func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report, found procedure.Findings) {
 	done.Judges = r.Judges
 	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchasing.Sheet) bool { return s.Online }) // only the store knows those

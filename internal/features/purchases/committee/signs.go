@@ -87,11 +87,12 @@ func Signs(bids []Bid, template Template) (all []purchasing.Sign) {
 	return append(all, pricePatterns(bids)...)
 }
 
+// newSign returns a sign of collusion whose key depends only on its kind and its set of bidders.
 func newSign(kind string, bidders []string, text string) purchasing.Sign {
 	return purchasing.Sign{Key: kind + "-" + digest(strings.Join(slices.Sorted(slices.Values(bidders)), "\n"))[:8], Text: text, Bidders: bidders}
 }
 
-// findSharedSigns returns a sign for each group of bidders that has a value of the trait in common.
+// findSharedSigns returns a sign of collusion for each group of bidders who share a value of the trait, such as a phone number.
 func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.Sign) {
 	var values [][2]string
 	holders := map[string][]string{}

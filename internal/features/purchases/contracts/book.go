@@ -89,8 +89,8 @@ func Fold(entries []Entry) (*Book, error) {
 	return b, nil
 }
 
-// Add validates an entry and returns the book with it. It is idempotent: for a known entry it returns b and added is
-// false. A refusal leaves b unchanged.
+// Add validates an entry and returns a new book with it, numbered, with warnings, and pending review if it adds budget. For a
+// repeated entry it returns b and added is false; it refuses other content under a known key. b is never changed.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !b.Entries[i].hasSameContent(e) {
@@ -200,6 +200,7 @@ func (s *Stage) addWork(w Work) {
 	}
 }
 
+// setVerdicts stores an acceptance's verdicts in the milestone's items, and adds the accepted amounts to s.Accepted.
 func (s *Stage) setVerdicts(a Acceptance) {
 	for _, j := range a.Items {
 		item := &s.Items[j.Item-1]
@@ -234,7 +235,8 @@ func (b *Book) applyPayment(seq int, p Payment) {
 	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
 
-// nextPaymentDeadline returns the deadline of the first acceptance of a milestone that the sum paid does not cover, or zero.
+// nextPaymentDeadline returns when a milestone's next payment is due, or zero if paid covers what is owed. That is the deadline of
+// the first acceptance that paid does not cover, of the advance, or of the final sum.
 func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:

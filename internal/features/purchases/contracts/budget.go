@@ -36,7 +36,7 @@ func (b *Book) isRefused(seq int) bool {
 	return r != nil && !r.Review.Approved
 }
 
-// grantedFunds returns the budgets in force: the agreed ones, and the added ones that stand and need no more review.
+// grantedFunds returns the budgets in force: the agreed ones, and added ones that are not reversed, rejected or awaiting review.
 func (b *Book) grantedFunds() []Fund {
 	funds := slices.Clone(b.Entries[0].Agreed.Funds)
 	for _, e := range b.EntriesInForce() {
@@ -53,7 +53,7 @@ func (b *Book) applyFund(seq int, f Fund) {
 	b.post(seq, Granted, Funds, f.Fen)
 }
 
-// checkFund validates added budget. No year needs more than the whole contract costs.
+// checkFund refuses added budget for too late a year, without a document number, entered twice, or beyond the contract's needs.
 func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	if err := f.check(b.Terms); err != nil {
 		return err
@@ -83,6 +83,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	return nil
 }
 
+// checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection without a reason.
 func (b *Book) checkReview(e Entry) error {
 	r := e.Review
 	switch {

@@ -30,8 +30,8 @@ func (t Terms) advanceTotal() (fen int64) {
 	return fen
 }
 
-// UnagreedAdvance describes in Chinese an advance beyond that of the case, if it needs a review: that of a small purchase, whose approvers
-// see none, and any other of more than half the price. Otherwise it returns "".
+// UnagreedAdvance describes in Chinese an advance that needs a review, or returns "". It needs one if it exceeds the advance in c
+// and either exceeds half the price or belongs to a small purchase, whose approvers see no advance. A grant never needs one.
 func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
 	fen := t.advanceTotal()
 	if t.Channel == rules.Grant || fen <= FromPurchase(t.Case, c).advanceTotal() || kind != purchasing.Small && 2*fen <= t.Price {
@@ -70,8 +70,8 @@ func (b *Book) checkSupplementConfirmed(s Stage) error {
 	return nil
 }
 
-// WithSupplement returns the terms as the purchase limit counts them after a supplement, and refuses one that takes a purchase below the
-// limit up to it.
+// WithSupplement returns the terms with the budget raised to cover s. For a purchase below the purchase limit, it refuses s if the
+// year's total for the item, with the buyer's earlier purchases, would reach that limit.
 func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (Terms, error) {
 	t := b.Terms
 	t.Budget = max(t.Budget, b.Total()+s.Milestone.Sum())

@@ -41,7 +41,7 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 	return nil
 }
 
-// acceptanceDoubts warns of an acceptance before the end of an earlier milestone, and of work that passes before its own day without a reason.
+// acceptanceDoubts warns if a is dated before an earlier milestone is due, or passes work before its due day without a reason.
 func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	s := b.Stages[a.Milestone-1]
 	for _, o := range b.Stages {

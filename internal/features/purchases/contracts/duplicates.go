@@ -9,7 +9,7 @@ import (
 // anyYear makes paymentsWithVoucher compare the vouchers of all years.
 const anyYear = 0
 
-// asPayment returns the payment or the return that an entry records as a Payment, or nil for any other entry.
+// asPayment returns the entry's payment, or its repayment (Return) converted to a Payment. It returns nil for any other entry.
 func (e Entry) asPayment() *Payment {
 	if r := e.Return; r != nil {
 		return &Payment{Fen: r.Fen, Day: r.Day, Voucher: r.Voucher}

@@ -157,6 +157,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	return nil
 }
 
+// checkVoid refuses to void the contract without a reason, or after a payment, a repayment or the refund of a deposit.
 func (b *Book) checkVoid(v Void) error {
 	if b.Balances[Paid] > 0 || slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
 		return conflictf(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")

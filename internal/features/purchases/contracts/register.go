@@ -12,8 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// MatchCase refuses terms that differ in substance from what their case has established, and returns them with the case's names, item
-// and budget. CaseDoubts reports the other differences.
+// MatchCase refuses terms that differ in substance from the contract c in their case, or that have a bid bond. It returns them
+// with the case's provider names, item and budget, and with Milestone.SetOff computed. CaseDoubts reports the other differences.
 func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	known := FromPurchase(t.Case, c)
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
@@ -88,9 +88,9 @@ func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings
 	return found
 }
 
-// matchParts checks the milestones against the parts in which the case accepts and pays. A part may be split into several milestones,
-// and a purchase may pay some of its price in advance. The advance of a grant is an instalment of its own. What a part's milestones
-// leave of its price is set off against the advance, and noted in the last of them.
+// matchParts refuses milestones of t that do not fit parts, the case's payment schedule; a part may be split into several. A
+// purchase may pay some of a part in advance: matchParts writes that share to SetOff of the part's last milestone in t.
+// The advance of a grant is an instalment of its own, and must have the case's sum and day.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
 	var due calendar.Date // of the advance
@@ -130,7 +130,8 @@ func (t Terms) matchParts(parts []Milestone) error {
 	return nil
 }
 
-// CheckWithoutCase applies to a contract without a case the guards that a case would have applied. earlier are the buyer's other purchases.
+// CheckWithoutCase refuses a contract that has no case if its service begins before the signing, it is a grant that runs too
+// long, or its procurement method is not allowed. earlier are the buyer's other purchases, which count towards the thresholds.
 func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	from, err := calendar.ParseDate(t.Term.From)
 	if err != nil || !t.Signed.Valid() {
@@ -177,8 +178,7 @@ func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	return nil
 }
 
-// chooseChannel returns the procurement methods that the contract's budget allows, together with the buyer's earlier
-// purchases.
+// chooseChannel returns the procurement methods that are allowed once the buyer's earlier purchases are added to t's budget.
 func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
 	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
 		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
@@ -203,9 +203,8 @@ func (t Terms) budgetYear() int {
 	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
-// Purchases returns cases, a unit's purchases from its cases, together with those that only its contract books have, for the
-// rule against splitting (化整为零). A contract that ended early counts with its final sum. The contract with the id except is
-// left out.
+// Purchases returns a unit's purchases for the rule against splitting (化整为零): those in cases, plus its contracts without a
+// case, except grants and the contract with the id except. A contract that ended early counts with its final sum.
 func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool {
 		return s.Unit == unit && s.ID != except && !s.Void && !s.Annulled && (s.Case == "" || s.Terminated)

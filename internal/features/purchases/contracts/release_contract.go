@@ -21,15 +21,15 @@ func termPeriod(t rules.Term) ocdsPeriod {
 	return ocdsPeriod{from.Start(), until.End().Add(-time.Second)}
 }
 
-// announcedContract maps a contract that is known from its notice only.
+// announcedContract returns the OCDS contract of an award that has a contract notice but no book.
 func announcedContract(a award) ocdsContract {
 	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: termPeriod(a.contract.Term), Value: cny(a.Fen), DateSigned: a.contract.Signed.Start()}
 	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
 	return c
 }
 
-// applyContractNotice adds a contract to its award. It fixes the contract's id: the number, or the award's id if that is unknown or
-// taken.
+// applyContractNotice adds n's contract to its award and returns the release's tags, or nil if either is missing. The
+// contract's OCDS id becomes its number, or the award's id if the number is unknown or already used.
 func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
 	a := p.findAward(n.Award)
 	if a == nil || n.Contract == nil {
@@ -83,7 +83,7 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	return all
 }
 
-// toOCDSContract converts the entries of a book that are not reversed.
+// toOCDSContract returns the book as the OCDS contract of the award with that id. Of reversed entries it shows only transactions.
 func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
 	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: termPeriod(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
 	if b.closing != nil {

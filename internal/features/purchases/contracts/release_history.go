@@ -157,9 +157,8 @@ func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchas
 	return &c
 }
 
-// noticeOf returns the notice that published a contract: the contract notice of the award that was in force when b was
-// registered, or the first one if another case made the award. With preview, a stand-in for that award is found even without
-// such a notice.
+// noticeOf returns the contract notice of the award in force when b was registered, or the first contract notice if another
+// case made the award. If there is none and preview is set, it returns a notice with only that award's Process and Award.
 func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, found bool) {
 	for _, n := range s.Notices {
 		if len(n.Awards) > 0 && (awarded.Award == "" || !n.At.After(b.Entries[0].At)) {

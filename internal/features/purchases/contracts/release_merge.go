@@ -30,7 +30,7 @@ func (r ocdsRelease) jsonTree() (tree any, err error) {
 	return tree, err
 }
 
-// overlay returns now with missing(v) for each value v that only before has. Objects in arrays are matched by id.
+// overlay returns the JSON tree now, plus missing(v) for each value v that only the tree before has. Arrays are matched by id.
 func overlay(before, now any, missing func(any) any) any {
 	switch now := now.(type) {
 	case map[string]any:

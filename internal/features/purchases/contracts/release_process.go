@@ -58,6 +58,7 @@ func (p *process) findAward(id string) *award {
 	return nil
 }
 
+// newAward returns an award with a reference to each of its firms. It adds new firms without a credit code to p.codeless.
 func (p *process) newAward(public purchasing.PublicAward) award {
 	a := award{PublicAward: public}
 	for i, firm := range a.Firms {
@@ -66,7 +67,7 @@ func (p *process) newAward(public purchasing.PublicAward) award {
 	return a
 }
 
-// firmRef identifies a firm by its credit code. One without a code keeps the id that it got when it was first named.
+// firmRef returns a firm's OCDS reference, whose id is its credit code. A firm without one gets id once, and p remembers it.
 func (p *process) firmRef(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	if firm.Code != "" {
 		return ocdsRef{firm.Code, firm.Name}
@@ -187,11 +188,12 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	return "tender"
 }
 
+// addAmendment adds the correction in n to the tender's amendments. scope begins its description, and may name a lot.
 func (p *process) addAmendment(n purchasing.Notice, scope string) {
 	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{n.ID, releaseTime(n.At), "澄清、修改采购文件", scope + cmp.Or(n.Change, "更正公告")})
 }
 
-// amendLot applies the correction of one lot.
+// amendLot updates the value of the lot that n corrects, adds an amendment unless n.Repeats, and returns the release's tag.
 func (p *process) amendLot(n purchasing.Notice) (tag string) {
 	if t := &p.tender; n.Lot <= len(t.Lots) {
 		t.Lots = slices.Clone(t.Lots)
@@ -214,7 +216,7 @@ func (p *process) sumLots() {
 	}
 }
 
-// setFinalStatus sets the status of a lot, or with 0 that of the tender and its open lots. A tender with lots ends with the last of them.
+// setFinalStatus sets the status of a lot, or with lot 0 of the tender and its active lots. A tender stays active while a lot is.
 func (p *process) setFinalStatus(lot int, status string) {
 	t := &p.tender
 	t.Lots = slices.Clone(t.Lots)

@@ -103,7 +103,7 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 	return nil
 }
 
-// reverse takes an entry's postings back and recomputes what it had changed.
+// reverse marks e as reversed, posts its money back under the reversal's number seq, and recomputes what e had changed.
 func (b *Book) reverse(seq int, e Entry) {
 	b.undone[e.Seq] = true
 	posted := e.Seq
@@ -148,6 +148,7 @@ func (b *Book) reverse(seq int, e Entry) {
 	}
 }
 
+// recountWork recomputes a milestone's counts of people served and their feedback from the work entries in force.
 func (b *Book) recountWork(milestone int) {
 	s := &b.Stages[milestone-1]
 	s.Served, s.Asked, s.Satisfied, s.Heard = 0, 0, 0, nil
@@ -158,6 +159,7 @@ func (b *Book) recountWork(milestone int) {
 	}
 }
 
+// recountAcceptances recomputes a milestone's verdicts, accepted sum and payment deadline from the acceptances in force.
 func (b *Book) recountAcceptances(milestone int) {
 	s := &b.Stages[milestone-1]
 	s.Accepted = 0

@@ -50,7 +50,7 @@ type Schedule struct {
 	Sum        int64       `json:"sum"`
 }
 
-// ReadSchedule reads milestones from a table. answers resolve the questions of an earlier Schedule.
+// ReadSchedule parses milestones from a spreadsheet file. answers are the user's replies to the questions of an earlier reading.
 func ReadSchedule(name string, content []byte, answers map[string]string) (Schedule, error) {
 	t, err := table.Read(name, content, scheduleSpec, answers)
 	if err != nil {
@@ -91,8 +91,8 @@ func ReadSchedule(name string, content []byte, answers map[string]string) (Sched
 // subItem begins an item that may be a part of the one above it.
 var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨])`)
 
-// isSubItem reports whether a row only details the item above it. It asks the user once about rows that look so, unless the first row
-// looks so too.
+// isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the first row does not.
+// It adds one question about such rows to t, and returns true for them unless the user has answered no.
 func isSubItem(t *table.Table, row *table.Row) bool {
 	if subItem.MatchString(t.Rows[0].Text(colItem)) || !subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中") {
 		return false
@@ -103,7 +103,7 @@ func isSubItem(t *table.Table, row *table.Row) bool {
 	return answer != "no"
 }
 
-// addRow adds the item of a row or rejects the row, and returns heads with the row's milestone.
+// addRow adds a row's item to s, or rejects the row. heads are the milestones seen so far; it returns them with the row's added.
 func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	line := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}

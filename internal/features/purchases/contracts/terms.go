@@ -89,7 +89,7 @@ func (BondKind) Values() []BondKind { return []BondKind{BidBond, PerformanceBond
 
 var bondTitles = map[BondKind]string{BidBond: "投标保证金", PerformanceBond: "履约保证金"}
 
-// Title returns the deposit in Chinese.
+// Title returns the Chinese name of the kind of deposit, or "" for an unknown kind.
 func (k BondKind) Title() string { return bondTitles[k] }
 
 // Bond is a deposit that the buyer holds.
@@ -124,7 +124,7 @@ func (m Milestone) Sum() (fen int64) {
 	return fen
 }
 
-// cite returns an article in brackets for an error message, or "". The laws on purchases apply neither to a grant nor below the limit.
+// cite returns article in brackets for an error message. It returns "" for a grant, and for 政府采购法 below the purchase limit.
 func (t Terms) cite(article string) string {
 	if t.Channel == rules.Grant || t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法") {
 		return ""
@@ -206,6 +206,7 @@ func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	return nil
 }
 
+// check refuses a fund without a basis or a valid amount, or whose year is not that of the signing or one of the next four.
 func (f Fund) check(t Terms) error {
 	if f.Year < t.Signed.Year || f.Year > t.Signed.Year+4 {
 		return invalidf(CodeBudget, "%d 年不在合同期内。", f.Year)
@@ -235,6 +236,7 @@ func (t Terms) checkBonds(r rules.PurchaseRule) error {
 	return nil
 }
 
+// checkMilestones refuses milestones that are invalid, share a name, are all advances, or do not add up to the price.
 func (t Terms) checkMilestones(from, until calendar.Date) error {
 	sum := int64(0)
 	if !slices.ContainsFunc(t.Milestones, func(m Milestone) bool { return !m.Advance }) {
@@ -259,6 +261,7 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 	return nil
 }
 
+// check refuses a milestone without a name or items, with an invalid or repeated item, or not due between from and until.
 func (m Milestone) check(from, until calendar.Date) error {
 	if isBlank(m.Name) || len(m.Items) == 0 {
 		return invalidf(CodeMilestone, "每个节点须有名称，并写明至少一项服务内容。")

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// DescribeEntry describes an entry in one Chinese sentence. place returns the name of a community by its code.
+// DescribeEntry returns the Chinese description of an entry. place returns the name of a community by its code.
 func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	yuan, on := rules.Yuan, calendar.Date.Long
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
@@ -105,8 +105,8 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
 }
 
-// DescribeEarlyAcceptance says how long before the milestone's end an acceptance has passed work in full, or returns "". Finishing early is lawful, so
-// it is shown with its reason to those who pay and audit.
+// DescribeEarlyAcceptance says in Chinese how many days before the due day a passed an item, and why; it returns "" if a passed
+// none early. Finishing early is lawful, so it is only shown to those who pay and audit.
 func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// WithVoucher returns the number of the unit's contract in which a payment of that year has the voucher, or "".
+// ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the voucher, or "".
 func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) (string, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
 	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}

@@ -41,6 +41,7 @@ type Item struct {
 	Why      string `doc:"问题" help:"整改、减价的理由"`
 }
 
+// defineAcceptance defines the acceptance certificate (验收书): its template, sample and loader.
 func (s Source) acceptanceKind() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
 		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
@@ -85,7 +86,7 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 	return all
 }
 
-// newCertificate returns a certificate without its verdicts. nth counts the acceptances of the milestone.
+// newCertificate returns the certificate of a milestone's nth acceptance, without its verdicts.
 func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int) actDocument[Acceptance] {
 	part := b.Stages[milestone-1].Name + textIf(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
 	d := Acceptance{Head: f.head(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),

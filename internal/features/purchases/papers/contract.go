@@ -36,7 +36,7 @@ type Part struct {
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
-// clauses returns the contract clauses of a project, with a price of fen and blank instalments.
+// clauses returns the placeholders of p's contract terms, with the price fen (blank if 0) and empty rows for the instalments.
 func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
 	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatTerm(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
 		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
@@ -108,7 +108,7 @@ func (s Source) loadBooks(ctx context.Context, number string) (all []book, err e
 	return all, err
 }
 
-// bookOf returns the book of a signed contract, or nil.
+// bookOf returns the first book that is not void and has c's provider and price, or nil if there is none or c is a draft.
 func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 	provider := identity.Firm{Name: c.Provider.Name, Code: c.Provider.Code}
 	for _, b := range books {
@@ -127,7 +127,7 @@ func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) 
 	}
 }
 
-// signedHead returns the head of a contract or an agreement. ended is the format of its status after a termination.
+// signedHead returns the common placeholders of a contract or grant agreement. ended formats its status with the termination day.
 func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.head(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
 	h.Day = formatDay(c.SignedOn)
@@ -137,6 +137,7 @@ func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	return h
 }
 
+// defineContract defines the contract document (合同): its template, sample and loader.
 func (s Source) contractKind() document.Kind {
 	return document.Define(document.Spec[Contract]{
 		Key: contractKey, Title: "合同", Procedures: []procedure.Kind{purchaseKind},
@@ -190,6 +191,7 @@ type Agreement struct {
 // instalments are the conditions on which the parts of a grant are paid.
 var instalments = []Part{{Name: "首期款", Due: "签订本协议以后"}, {Name: "中期款", Due: "通过中期评估以后"}, {Name: "尾款", Due: "验收、结算以后"}}
 
+// defineAgreement defines the grant agreement (资助协议): its template, sample and loader.
 func (s Source) agreementKind() document.Kind {
 	return document.Define(document.Spec[Agreement]{
 		Key: "grant.agreement", Title: "资助协议", Procedures: []procedure.Kind{projectKind},

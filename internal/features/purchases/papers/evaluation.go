@@ -51,6 +51,7 @@ type Opening struct {
 // spareRows are added to a draft for what is written in by hand.
 const spareRows = 3
 
+// defineOpening defines the record of the bid opening (开标记录): its template, read permission and loader.
 func (s Source) openingKind() document.Kind {
 	return document.Define(document.Spec[Opening]{
 		Key: "purchase.opening", Title: "开标记录", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
@@ -105,6 +106,7 @@ type ScoreRow struct {
 
 const biddersInTable = 5
 
+// defineScoreSheet defines a committee member's score sheet (评分表): its template, read permission and loader.
 func (s Source) scoreSheetKind() document.Kind {
 	return document.Define(document.Spec[ScoreSheet]{
 		Key: "purchase.score_sheet", Title: "评分表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
@@ -119,7 +121,7 @@ func validBids(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
 
-// scoreSheets returns a score sheet for each member of each scored evaluation, or a blank one for a draft without members.
+// scoreSheets returns a sheet for each member who gave marks in a scored evaluation. A draft has one for every member, or a blank.
 func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	for _, e := range f.Evaluations {
 		if !isScored(e.Channel) || len(validBids(e)) == 0 {
@@ -186,7 +188,7 @@ type Result struct {
 	Note       string   `doc:"说明" help:"无效、退出的理由，报价的修正"`
 }
 
-// resultRows returns the rows of the qualified bidders, the ranked ones first.
+// resultRows returns a row for each bidder who was not disqualified, ranked ones first. members is the number of score columns.
 func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 	bids := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Qualified != nil && !*b.Qualified })
 	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int { return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1) })
@@ -212,6 +214,7 @@ type Summary struct {
 	Results []Result `doc:"结果,required" help:"按名次排列"`
 }
 
+// defineScoreSummary defines the summary of scores (评分汇总表): its template, read permission and loader.
 func (s Source) scoreSummaryKind() document.Kind {
 	return document.Define(document.Spec[Summary]{
 		Key: "purchase.score_summary", Title: "评分汇总表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,

@@ -17,6 +17,7 @@ type Words struct {
 	Report    string `doc:"报告名称" help:"评标报告、评审报告等"`
 }
 
+// methodTerms returns a procurement method's Chinese names for its documents, offers, committee, award and report.
 func wordsOf(c rules.Channel) Words {
 	switch c {
 	case rules.Tender:
@@ -46,7 +47,8 @@ type Head struct {
 	Lawful  bool   `doc:"适用政府采购法" help:"限额以下的采购和公益创投不适用"`
 }
 
-// head returns the common placeholders of an act. draft is the status note that a draft shows.
+// commonPlaceholders returns the placeholders that all purchase documents share. a gives the document's date and round, and says
+// whether it is a draft or void. draft is the status note that a draft shows.
 func (f caseFile) head(a purchasing.Act, p purchasing.Project, draft string) Head {
 	h := Head{Words: wordsOf(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
 		Day: formatDayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
@@ -62,6 +64,7 @@ func (f caseFile) head(a purchasing.Act, p purchasing.Project, draft string) Hea
 	return h
 }
 
+// communityNames joins the names that the communities had at a.At, or returns a blank to fill in by hand if there are none.
 func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
 	names := make([]string, len(codes))
 	for i, code := range codes {
@@ -83,6 +86,7 @@ func formatClosingTime(p purchasing.Project) string {
 	return p.Closes.Long() + " " + p.ClosesAt
 }
 
+// isNegotiated reports whether a procurement method has final offers: 磋商, 谈判 and sole source do.
 func isNegotiated(c rules.Channel) bool {
 	return c == rules.Talks || c == rules.Negotiation || c == rules.SoleSource
 }

@@ -18,7 +18,7 @@ type Issued struct {
 	Reply  bool
 }
 
-// Issued returns the documents of a case that suppliers may have, the newest of each kind last. It has no drafts.
+// Issued returns the case's documents of the given kinds that suppliers may read, without drafts, the newest of each kind last.
 func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Kind) (all []Issued, err error) {
 	f, err := s.loadCaseFile(ctx, c)
 	if err != nil {

@@ -29,6 +29,7 @@ type AwardLetter struct {
 	Fee        string `doc:"代理费" help:"由成交供应商支付的，元"`
 }
 
+// defineAwardLetter defines the letter to the winner (成交通知书): its template, sample and loader.
 func (s Source) awardLetterKind() document.Kind {
 	return document.Define(document.Spec[AwardLetter]{
 		Key: awardLetterKey, Title: "成交通知书", Procedures: []procedure.Kind{purchaseKind},
@@ -39,6 +40,7 @@ func (s Source) awardLetterKind() document.Kind {
 	})
 }
 
+// awardID returns the document id of an award letter or contract, from the purchase's round and the supplier's rank.
 func awardID(round, place int) string { return fmt.Sprintf("%d-%d", round, place) }
 
 // awardLetters returns a letter for each award. Drafts are left out for a user who may not read the evaluation.
@@ -70,6 +72,7 @@ type Reply struct {
 	ComplainBy string   `doc:"最迟投诉日" help:"还没有那一年的放假安排时为空"`
 }
 
+// defineReply defines the reply to a supplier's challenge (质疑答复函): its template, sample and loader.
 func (s Source) replyKind() document.Kind {
 	return document.Define(document.Spec[Reply]{
 		Key: replyKey, Title: "质疑答复函", Procedures: []procedure.Kind{challengeKind},
@@ -78,7 +81,7 @@ func (s Source) replyKind() document.Kind {
 	})
 }
 
-// replies returns the reply to the 质疑 that the case is, or nil if there is none.
+// replies returns the reply letter of a case about a supplier's challenge (质疑), or nil if the case has none.
 func (f caseFile) replies() []actDocument[Reply] {
 	if f.Remedy == nil || f.Remedy.Reply == nil {
 		return nil

@@ -45,7 +45,7 @@ func (s Source) Kinds() []document.Kind {
 //go:embed templates
 var templates embed.FS
 
-// readTemplates joins the markup of some files.
+// readTemplates concatenates the embedded files templates/<name>.txt. It panics if one is missing.
 func readTemplates(names ...string) string {
 	var all strings.Builder
 	for _, name := range names {
@@ -60,7 +60,7 @@ func readTemplates(names ...string) string {
 
 type unsentKey struct{}
 
-// WithUnsent returns a context in which only the drafts of a stage are listed, filled with what has been typed there.
+// WithUnsent returns a context under which document lists hold only the drafts of u's stage, filled from its unsubmitted form.
 func WithUnsent(ctx context.Context, u purchasing.Unsent) context.Context {
 	return context.WithValue(ctx, unsentKey{}, u)
 }
@@ -143,6 +143,7 @@ func canReadEvaluation(c document.Case) bool {
 	return !slices.ContainsFunc(c.Hidden, func(field string) bool { return slices.Contains(evaluationFields, field) })
 }
 
+// checkReadsEvaluation refuses a user from whom the case's bidders, offers, judges or score sheets are hidden.
 func checkReadsEvaluation(_ context.Context, c document.Case) error {
 	if canReadEvaluation(c) {
 		return nil
@@ -159,8 +160,10 @@ const (
 	blankDay = "＿＿＿＿年＿＿月＿＿日"
 )
 
+// orBlank returns the trimmed text or, if it is empty, a line of underscores to fill in by hand.
 func orBlank(text string) string { return cmp.Or(strings.TrimSpace(text), blank) }
 
+// formatDay formats a date in Chinese, and the zero date as blanks to fill in by hand.
 func formatDay(d calendar.Date) string {
 	if d.IsZero() {
 		return blankDay
@@ -183,7 +186,7 @@ func yuan(fen int64) string {
 	return rules.Yuan(fen)
 }
 
-// formatSum formats an amount in figures and in capital words.
+// formatSum formats an amount in figures and in Chinese capital numerals, and 0 or an invalid amount as blanks.
 func formatSum(fen int64) string {
 	if rules.CheckMoney("", fen) != nil {
 		return blank + "元（大写：" + blank + "）"

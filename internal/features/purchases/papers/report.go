@@ -43,6 +43,7 @@ type Member struct {
 	Role string `doc:"身份" help:"评审专家或者采购人代表"`
 }
 
+// defineReport defines the committee's report (评审报告): its template, read permission and loader.
 func (s Source) reportKind() document.Kind {
 	return document.Define(document.Spec[Report]{
 		Key: "purchase.report", Title: "评审报告", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
@@ -53,7 +54,7 @@ func (s Source) reportKind() document.Kind {
 	})
 }
 
-// loadReports returns the reports of a case, each with the medium of its round's notice and the day on which it appeared there.
+// loadReports returns a case's evaluation reports, after writing into f.Evaluations where and when each notice was published.
 func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Report], error) {
 	for n, e := range f.Evaluations {
 		medium, day, err := s.Medium(ctx, f.Case, e.Notice)

@@ -90,6 +90,7 @@ func scoringOf(p purchasing.Project) Scoring {
 	return Scoring{Scored: isScored(p.Channel), Weight: p.Weight, Factors: scoredFactors(p), TieRule: p.TieRule}
 }
 
+// defineSolicitation defines the procurement documents (采购文件): their template, sample and loader.
 func (s Source) solicitationKind() document.Kind {
 	return document.Define(document.Spec[Solicitation]{
 		Key: solicitationKey, Title: "采购文件", Procedures: []procedure.Kind{purchaseKind},

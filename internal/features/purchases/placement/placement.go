@@ -33,7 +33,7 @@ type Store interface {
 	AddPlacement(ctx context.Context, number, title string, p Placement) error
 }
 
-// Current returns the placements that count, by notice.
+// Current returns the last placement of each notice by the notice's id, without the notices whose last record is a retraction.
 func Current(all []Placement) map[string]Placement {
 	current := map[string]Placement{}
 	for _, p := range all {
@@ -45,7 +45,7 @@ func Current(all []Placement) map[string]Placement {
 	return current
 }
 
-// Same reports whether two placements state the same facts.
+// Same reports whether two placements have the same medium, address and day.
 func (p Placement) Same(o Placement) bool {
 	return p.Medium == o.Medium && p.Where == o.Where && p.Day == o.Day
 }

@@ -43,9 +43,8 @@ func acceptanceKind() document.Kind {
 	})
 }
 
-// listAcceptance returns the acceptance note (验收单) of a small purchase: blank while the task is open, completed once it has
-// passed, and void or failed if the purchase was given up. A purchase with a contract has none: it is accepted in the
-// ledger.
+// listAcceptance returns the acceptance note (验收单) of a small purchase: a placeholder before its task opens, then blank,
+// completed once it has passed, and void or failed if the purchase was given up. A purchase with a contract has none.
 func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acceptance], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil || !f.SignedOn.IsZero() {

@@ -75,7 +75,7 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	return []document.Document[contract]{doc}, nil
 }
 
-// withLedger adds what was entered when the contract of a case was registered.
+// withRegisteredTerms returns d with the number and payment period of the case's registered contract, if one is in force.
 func (d contract) withLedger(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
 	all, err := ledger.Contracts(ctx)
 	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.IsInForceFor(number) })

@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Kinds returns the kinds of document.
+// Kinds returns the definitions of a small purchase's documents: the comparison of quotes, the contract and the acceptance note.
 func Kinds(ledger contracts.Reader) []document.Kind {
 	return []document.Kind{quotesKind(), contractKind(ledger), acceptanceKind()}
 }

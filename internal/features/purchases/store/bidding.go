@@ -58,7 +58,7 @@ func (r *supplierRow) encryptContacts(safe *rolls.Safe) error {
 	return nil
 }
 
-// encryptOldSuppliers encrypts the contact details that were stored before they had a key.
+// encryptOldSuppliers encrypts all suppliers' contact details, which must still be plaintext. It ignores rolls but suppliersRoll.
 func (w *Writer) encryptOldSuppliers(tx *gorm.DB, roll string) error {
 	if roll != suppliersRoll {
 		return nil
@@ -97,6 +97,7 @@ func (r offerRow) toSealed() (bidding.Sealed, error) {
 	return bidding.Sealed{Bidder: r.Bidder, At: db.Moment(r.At), Body: r.Body}, nil
 }
 
+// findSupplier returns the decrypted supplier that matches the SQL condition where, and its password hash, or a not-found error.
 func (r *Reader) findSupplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
 	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier", db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
 	if err != nil {
@@ -142,8 +143,8 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 	return db.RequireChange(added, "register a supplier", db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"))
 }
 
-// withRoundLock runs f in a transaction that holds the lock of a round. The clock is read once the lock is held, so a request that
-// waited past the deadline is late.
+// withRoundLock runs f in a transaction that locks a round of offers. now is the database's time, converted by clock and read
+// once the lock is held, so a request that waited past the deadline is late.
 func (w *Writer) withRoundLock(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row := roundRow{Name: round}
@@ -212,8 +213,8 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 	})
 }
 
-// EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It refuses before
-// until.
+// EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It changes no offer,
+// and refuses before the deadline until.
 func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) (offers []bidding.Sealed, err error) {
 	err = w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {

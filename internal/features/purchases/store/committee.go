@@ -107,8 +107,8 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 	return m, err
 }
 
-// lockMember locks a member's row, which it inserts if there is none. It refuses while a command of the case is pending: that may be the
-// report, which has the marks as they were.
+// lockMember locks a member's row, which it inserts if there is none. It refuses beyond committee.MaxMembers, and while a
+// command of the case is pending, because that command may submit the report with the marks as they were.
 func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, err error) {
 	row = memberRow{ID: id, CaseNumber: of.Case, Round: of.Round}
 	if err := tx.Model(&memberRow{}).Where("case_number = ? AND round = ? AND id <> ?", of.Case, of.Round, id).Count(&row.Place).Error; err != nil {

@@ -61,7 +61,7 @@ func alteredContractError() error {
 	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
 }
 
-// loadBook folds the entries of a contract up to the first that was changed.
+// loadBook builds a contract's book from its entries. It stops where their hash chain breaks, and sets Book.Broken to that entry.
 func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	var rows []entryRow
 	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
@@ -92,8 +92,8 @@ func chainHash(before, body string) string {
 	return db.Hash([]byte(before + "\n" + body))
 }
 
-// WriteContract validates an entry and appends it to a contract's book; an entry with terms creates the book. It refuses an
-// altered book and the buyer's duplicate numbers and vouchers, and locks the claims of the context. It is idempotent.
+// WriteContract validates e and appends it to a book; e.Agreed creates the book. It refuses an altered book and the buyer's
+// duplicate numbers and vouchers, and passes procedure.TakeClaims(ctx) to store.LockClaims. Repeating an entry changes nothing.
 func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if e.Agreed != nil {
@@ -152,8 +152,8 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 	return b, nil
 }
 
-// lockOthers returns the other contracts of the same buyer when an entry must be compared with them. It locks all of the buyer's contracts in
-// one order, so that two requests cannot write one voucher into two books.
+// lockOthers returns the buyer's contracts other than id, or nil unless e.HasUniqueNumber. It locks all of the buyer's
+// contracts in id order, so that two requests cannot write one voucher into two books.
 func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error) {
 	if !e.HasUniqueNumber() {
 		return nil, nil
@@ -166,7 +166,7 @@ func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error
 	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
 }
 
-// saveLastEntry stores the last entry of a book, and updates the contract's summary.
+// saveLastEntry stores b's last entry, chained to the previous hash head, and updates row. A void contract's number becomes free.
 func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	last := b.Entries[len(b.Entries)-1]
 	body, err := db.Encode(last)

@@ -33,7 +33,7 @@ func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, 
 	})
 }
 
-// AddLetter stores a letter once, dated by the database's clock. It checks the quotas while the supplier's row is locked.
+// AddLetter stores a supplier's letter, dated by the database's clock, unless its id exists. It refuses beyond the quotas.
 func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(time.Time) time.Time) error {
 	if err := db.CheckText(l.Case, l.Points); err != nil {
 		return err

@@ -52,7 +52,7 @@ func listRecoveries(query *gorm.DB) ([]bidding.Recovery, error) {
 	return db.List(query.Order("at, id"), "password resets", recoveryRow.toRecovery)
 }
 
-// voidCodes voids a supplier's sent code and the codes of all its resets.
+// voidCodes invalidates all of a supplier's password reset codes: the one sent to it, and those that officials have requested.
 func voidCodes(tx *gorm.DB, who supplierRow) error {
 	if err := tx.Where("supplier = ?", who.ID).Delete(&resetRow{}).Error; err != nil {
 		return fmt.Errorf("void a sent reset code: %w", err)
@@ -71,6 +71,7 @@ func setPassword(tx *gorm.DB, who supplierRow, hash string, r bidding.Recovery) 
 	return saveRecovery(tx, r)
 }
 
+// lockSupplier locks and returns the supplier that matches the SQL condition where. If none does, it returns a zero row and nil.
 func lockSupplier(tx *gorm.DB, where, value string) (row supplierRow, err error) {
 	result := db.ForUpdate(tx).Where(where, value).Limit(1).Find(&row)
 	return row, db.ErrorOf(result, "lock a supplier")
@@ -158,8 +159,8 @@ func (w *Writer) SaveReset(ctx context.Context, supplier string, r bidding.Reset
 	return db.ErrorOf(result, "keep a code for a new password")
 }
 
-// ResetPassword sets a supplier's password if the code of r is still valid, records the reset, and voids all the supplier's
-// codes.
+// ResetPassword sets a supplier's password, records the reset r, and voids all the supplier's codes. It refuses unless r.Secret
+// is still stored; it does not check the code's expiry.
 func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, passwordHash string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		who, err := lockSupplier(tx, "code = ?", r.Code)

@@ -35,7 +35,7 @@ type Writer struct {
 	safe *rolls.Safe
 }
 
-// NewReader returns the read-only half on the core's connections.
+// NewReader returns a read-only purchases store that uses the database connections and keys of the core store's reader.
 func NewReader(r *core.Reader) *Reader {
 	return &Reader{db: r.ReadDB(), safe: r.Rolls()}
 }

@@ -70,7 +70,7 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 	return all, err
 }
 
-// AddMandate stores a mandate within the quota. It does nothing if the mandate in force has the same file.
+// AddMandate stores a supplier's mandate, and refuses beyond the quota. It does nothing if the mandate in force has the same file.
 func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	if err := db.CheckText(m.Name, m.Type); err != nil {
 		return err

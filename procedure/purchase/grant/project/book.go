@@ -92,7 +92,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{}, nil
 }
 
-// CheckSettlement returns an error if the project's case is open, its last day has not passed, and it has not asked for settlement.
+// CheckSettlement refuses to settle the expenses of an open project before its last day has passed or its stage Settlement began.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
@@ -101,7 +101,7 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 	return procedure.Errorf(procedure.Conflict, "project.running", "项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。", r.Form.Until.Long(), number, Termination.Title)
 }
 
-// settleInstalment returns the payments of an instalment, or blocks the stage while it is unaccepted or unpaid.
+// instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is unassessed or unpaid.
 func settleInstalment(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
 	s := &purchasing.Settlement{}
 	for _, m := range milestones {

@@ -62,6 +62,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
+// checkFiling blocks a project whose call or rank does not exist, or whose grant is not positive or exceeds the amount asked for.
 func (k *checker) checkFiling() {
 	if k.Call == nil {
 		k.Block("project.call", "call", "没有找到这个编号的公益创投")
@@ -72,7 +73,7 @@ func (k *checker) checkFiling() {
 	}
 }
 
-// agreementProposals proposes the call's communities and term, and the default instalments.
+// agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a start date is entered.
 func (k *checker) agreementProposals() map[string]any {
 	if k.Call == nil || !k.form.From.IsZero() {
 		return nil
@@ -123,7 +124,7 @@ func (k *checker) checkAgreement() {
 	}
 }
 
-// acceptanceProposals proposes the verdicts and the numbers of participants in the contract ledger.
+// acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the form has verdicts.
 func (k *checker) acceptanceProposals() map[string]any {
 	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
 		return nil
@@ -162,7 +163,7 @@ func (k *checker) checkAcceptance() {
 	}
 }
 
-// settlementProposals proposes the expenses that the contract ledger recognises.
+// settlementDefaults returns the ledger's recognised expenses as the suggested value of the field spent, or nil if it is filled in.
 func (k *checker) settlementProposals() map[string]any {
 	if k.form.Spent != nil || k.Spent == nil {
 		return nil

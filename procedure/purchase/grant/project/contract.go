@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// contractParts are the instalments as the contract ledger has them. The first is an advance, due on the day that the case has set.
+// contractParts returns the grant's nonzero instalments for the contract ledger. The first is an advance that is due on firstDue.
 func (f Form) contractParts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 	for _, p := range []purchasing.ContractPart{
 		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},

@@ -13,7 +13,8 @@ import (
 var Correction = purchase.NewCorrectionStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
-// TakenOver reports which ledger entries of a milestone the case has recorded. The case records only the last acceptance.
+// TakenOver reports whether the case has recorded m as assessed, accepted and paid, and has passed its settlement and refund.
+// Only the milestones of the last instalment can count as assessed or accepted.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
@@ -26,7 +27,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// correctionProposals proposes the acceptance as the ledger has it now, if the case has recorded one.
+// correctionDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
 func (k *checker) correctionProposals() map[string]any {
 	if !k.Assessed || len(k.Accepted) == 0 {
 		return nil
@@ -34,14 +35,14 @@ func (k *checker) correctionProposals() map[string]any {
 	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
 }
 
-// deriveCorrection stores the values of correctionProposals, or clears the fields.
+// deriveCorrection sets the derived acceptance fields to the contract ledger's current values, or clears them before an acceptance.
 func (k *checker) deriveCorrection() {
 	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
 	maps.Copy(k.derived, k.correctionProposals())
 }
 
-// settleCorrection returns the ledger's corrections for the amendment. It blocks the amendment while a reversed final acceptance
-// still awaits its repetition; no acceptance has been published by then.
+// correctionSettlement returns the ledger's corrections that the stage Correction is to record, or a blocking error while a
+// reversed final acceptance has not been repeated.
 func (f Form) settleCorrection(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
 		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Dossier returns the facts for printing the grant agreement, as a draft while its stage is open.
+// Dossier returns the facts for printing the grant agreement: a draft while its stage is open, and none if it had to be uploaded.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {

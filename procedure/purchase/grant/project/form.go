@@ -48,7 +48,7 @@ type Facts struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts returns what the workflow decides on.
+// Facts returns the form's values that the workflow decides on, with the project's title and the street's name.
 func (f Form) Facts(title, street string) Facts {
 	facts := Facts{Title: title, Host: street, Communities: f.Communities, Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second}
 	if f.Spent != nil {

@@ -43,7 +43,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return Check(form, who.Stage, c), nil
 }
 
-// loadBook loads the ledger's acceptance and settlement, and whether the case has recorded an acceptance.
+// loadLedgerInto fills c with the contract ledger's verdicts, participants and amounts, and whether the case passed Acceptance.
 func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
 	book, err := i.ContractBook(ctx, who.Case)
 	if err != nil || book == nil {

@@ -22,6 +22,7 @@ var (
 	communityDirectors = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 )
 
+// newPaymentStage returns a stage in which the street's office confirms a payment with an attachment. why is the text of its basis.
 func newPaymentStage(name, title, segment, why string) procedure.Stage {
 	return procedure.Stage{Name: name, Title: title, Segment: segment, Does: title, Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis(why), Within: purchase.Workdays("payment"), RemindDays: 2,

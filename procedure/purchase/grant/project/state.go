@@ -17,7 +17,7 @@ type State struct {
 	Signing *procedure.Moment // when the agreement was signed; nil if it is not
 	// FirstDue is the last day for the first instalment; zero: there is none.
 	FirstDue calendar.Date
-	Accepted time.Time // when the project was accepted last; zero: never
+	Accepted time.Time // when the stage Acceptance last ended; zero if it never has
 	// Stopped is the answer that has ended the project early, at Termination or Midterm; nil: none has.
 	Stopped *procedure.StageExit
 	// Settling reports that the settlement has been asked for.

@@ -233,11 +233,7 @@ func Result(s electing.State) blocks.Body {
 	if r == nil {
 		return nil
 	}
-	text := r.Result.String()
-	for _, o := range r.Result.Offices {
-		text = strings.Replace(text, o.String(), strings.TrimSuffix(o.String(), "。")+"\n", 1)
-	}
-	body := blocks.Text(strings.TrimSuffix(text, "\n"))
+	body := outcomeBody(r.Result)
 	elected := 0
 	for _, o := range r.Result.Offices {
 		elected += len(o.Elected)
@@ -265,6 +261,19 @@ func Result(s electing.State) blocks.Body {
 	}
 	lines := slices.Concat(r.Incidents, []string{replacementNote(s)}, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...))
+}
+
+// outcomeBody returns a row for each office that the result's text reports, and the rest of that text as a paragraph.
+func outcomeBody(r rules.ElectionResult) (rows blocks.Body) {
+	text := r.String()
+	for _, o := range r.Offices {
+		if rest, found := strings.CutPrefix(text, o.String()); found {
+			office, elected, _ := strings.Cut(o.String(), "：")
+			rows = blocks.Join(rows, blocks.Pair(office, strings.TrimSuffix(elected, "。")))
+			text = rest
+		}
+	}
+	return blocks.Join(rows, blocks.Text(text))
 }
 
 // seatRows returns a notice's rows for all seated members and all open seats. Members may be seated by an earlier ballot, and a

@@ -166,7 +166,7 @@ func (n *notice) writeAcceptance() {
 		users = fmt.Sprintf("服务对象 %d 人参加验收，%d 人满意。", b.Asked, b.Satisfied)
 	}
 	n.Item("验收日期", day)
-	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Text(strings.Join(b.Group, "、"), users))
+	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))
 	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion))
 	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
 	n.Section("验收意见", verdicts)

@@ -17,7 +17,7 @@ import (
 func (n *notice) writeNeed() {
 	f := n.form
 	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
-	n.Section("采购需求（草案）", blocks.Text(f.Need, f.lotNeeds()))
+	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
 		until = "即日起至 " + day.Long()
@@ -27,19 +27,18 @@ func (n *notice) writeNeed() {
 }
 
 // lotNeeds lists the need of each lot, without its budget.
-func (f Form) lotNeeds() string {
-	var lines []string
+func (f Form) lotNeeds() (rows blocks.Body) {
 	for i, l := range f.Lots {
-		lines = append(lines, fmt.Sprintf("第 %d 包（%s）：%s", i+1, l.Title, l.Need))
+		rows = blocks.Join(rows, blocks.Pair(fmt.Sprintf("第 %d 包（%s）", i+1, l.Title), l.Need))
 	}
-	return strings.Join(lines, "\n")
+	return rows
 }
 
 // writeIntent writes the 采购意向 with the columns of the table in 财库〔2020〕10号.
 func (n *notice) writeIntent() {
 	f := n.form
 	n.Item("采购项目名称", n.title())
-	n.Section("采购需求概况", blocks.Text(f.Need, f.lotNeeds()), Field("服务期限", n.term()))
+	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.term()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
 	if first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {

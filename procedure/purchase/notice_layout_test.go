@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -181,4 +182,15 @@ func TestInvitationOfASecondRoundSaysSo(t *testing.T) {
 	start, void := postedOn(t, "2026-09-24", NoticeStart, ""), postedOn(t, "2026-10-13", NoticeVoid, "")
 	require.NotContains(t, written(t, f, NoticeStart, start), "重新采购")
 	says(t, written(t, f, NoticeStart, start, void, void), "项目名称："+f.Title+"（第 2 次）", "上一次采购已于 2026年10月13日（周二）公告终止")
+}
+
+func TestInspectorsAreAListAndLotsATable(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	f.Booked.Group = []string{"周六", "王居民"}
+	content, err := intake{}.WriteNotice(procedure.Posted{What: NoticeAccepted}, encoded(t, f), nil)
+	require.NoError(t, err)
+	require.Subset(t, content.Body, blocks.Names(f.Booked.Group))
+	f.Lots = []Lot{{Title: "助餐", Need: "每日一餐"}}
+	require.Equal(t, blocks.Pair("第 1 包（助餐）", "每日一餐"), f.lotNeeds())
 }

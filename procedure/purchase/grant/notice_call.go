@@ -22,21 +22,20 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 		conditions = "只限民政部门登记的社会组织。" + conditions
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
-	return blocks.Join(blocks.Text("需求：", f.needLines()), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
+	return blocks.Join(blocks.Text("需求："), f.needRows(), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
 		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), howToApplyRow(filing.Case)), nil
 }
 
-func (f Form) needLines() string {
+func (f Form) needRows() (rows blocks.Body) {
 	names, codes := f.Served, f.Communities()
-	var lines []string
 	for i, need := range f.Needs {
 		about := need.Field
 		if len(names) == len(codes) {
 			about = names[slices.Index(codes, need.Community)] + " · " + about
 		}
-		lines = append(lines, fmt.Sprintf("%d. %s：%s", i+1, about, need.Text))
+		rows = blocks.Join(rows, blocks.Pair(fmt.Sprintf("%d. %s", i+1, about), need.Text))
 	}
-	return strings.Join(lines, "\n")
+	return rows
 }
 
 func (f Form) termLine() blocks.Body {

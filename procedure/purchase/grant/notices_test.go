@@ -42,6 +42,7 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	c := contextOf(t, "2026-08-05")
 	c.Served = []string{"东社区", "西社区"}
 	f.Served, _ = Check(f, Notice.Name, c).Derived["served"].([]string)
+	require.Len(t, f.needRows().Layout()[0].Rows, 3, "the needs are one table")
 	call := procedure.Posted{What: NoticeCall}
 	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
 	f.Social = true

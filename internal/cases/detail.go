@@ -107,7 +107,11 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 {
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	if len(hidden) > 0 || hidesSupplier {
 		d.Head.Hash = ""
 	}
 	if d.Warnings, err = s.currentDoubts(ctx, m, hidden); err != nil {
@@ -167,8 +171,11 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
-	hidesSupplier := slices.ContainsFunc(events, m.hidesSupplier)
 	for _, e := range events {
 		if hidesSupplier {
 			e = eventWithoutSupplier(e)
@@ -215,7 +222,7 @@ func (m Loaded) describeEventTask(e procedure.Event) string {
 }
 
 // Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
-// user may not read all fields.
+// user may not read all fields and suppliers.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -229,7 +236,11 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 {
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	if len(hidden) > 0 || hidesSupplier {
 		found.Head = ""
 	}
 	return new(VerificationOf(found)), nil

@@ -1,12 +1,31 @@
 package cases
 
-import "gongzhi/procedure"
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+)
 
 // A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is interested in it.
 
 // hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
 func (m Loaded) hidesSupplier(e procedure.Event) bool {
-	return openedBySupplier(e) && !m.who.Has(examinerRoles...) && !m.who.Tenure().WorksIn(m.Case.Unit)
+	return openedBySupplier(e) && !m.mayKnowSuppliers()
+}
+
+func (m Loaded) mayKnowSuppliers() bool {
+	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
+}
+
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. It reads the whole log,
+// because every later hash covers that name.
+func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
+	if m.mayKnowSuppliers() {
+		return false, nil
+	}
+	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	return slices.ContainsFunc(events, openedBySupplier), err
 }
 
 // openedBySupplier reports whether e records that a supplier opened a child case, such as an inquiry or a challenge.

@@ -1,6 +1,7 @@
 package cases_test
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -191,4 +192,18 @@ func TestANoticeAboutPeopleIsPublicOnlyWhileItIsDisplayed(t *testing.T) {
 	require.True(t, reads("street"))
 	notices := servertest.Read[record.Page[cases.NoticeView]](t, w.As("street2").Do(http.MethodGet, "/notices", nil))
 	require.Len(t, notices.Items, 1, "that of a built-in procedure stays")
+}
+
+func TestNoHashConfirmsAGuessOfTheSupplier(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	supplier := procedure.Actor{User: "@supplier-91330100MA27X00001", Name: "示例保洁公司", Unit: "XW-TJ", Role: procedure.Supplier}
+	w.AppendEvents(servertest.SampleNumber,
+		procedure.NewEvent(procedure.ChildOpened, w.Now, supplier, "", procedure.Child{Name: "询问", Case: "XW-XW-2026-001"}),
+		procedure.NewEvent(procedure.ChildOpened, w.Now, procedure.SystemEngine, "", procedure.Child{Name: "询问", Case: "XW-XW-2026-002"}))
+	head := servertest.Read[cases.CaseDetail](t, w.As("auditor").Do(http.MethodGet, samplePath, nil)).Head
+	for _, path := range []string{"", "/verify", fmt.Sprint("/events?after_seq=", head.Seq-1)} {
+		require.Contains(t, page(w.As("auditor"), samplePath+path), head.Hash, path)
+		require.NotContains(t, page(w.As("member"), samplePath+path), head.Hash, path)
+	}
 }

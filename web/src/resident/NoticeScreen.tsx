@@ -39,6 +39,12 @@ export function NoticeScreen({ vote, onNext, onReceipt, onLeave }: Props) {
       )}
       <p className="r-question">{poll.question}</p>
       <dl className="r-pairs">
+        {poll.effect && (
+          <>
+            <dt>通过后做什么、多少钱、谁出</dt>
+            <dd className="r-pre">{poll.effect}</dd>
+          </>
+        )}
         <dt>表决时间</dt>
         <dd>
           {poll.opens && poll.closes ? (
@@ -67,7 +73,7 @@ export function NoticeScreen({ vote, onNext, onReceipt, onLeave }: Props) {
         <dd>{poll.personal.text}</dd>
       </dl>
       <h2>通过以后</h2>
-      <Lines of={poll.passes} />
+      <Lines of={poll.passes.filter((line) => line !== poll.effect)} />
       <h2>没有通过</h2>
       <Lines of={poll.fails} />
       <h2>怎样算通过</h2>

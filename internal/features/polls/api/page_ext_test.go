@@ -149,6 +149,15 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 	}
 }
 
+func TestNoticeStatesTheCostFirstAndInItsLines(t *testing.T) {
+	t.Parallel()
+	const cost = "总价：96 万元\n业主分摊：56 万元"
+	w := pollstest.Preparing(t, func(terms *ballot.Terms) { terms.Effect = cost })
+	top, rest, _ := strings.Cut(w.Get("/gs/"+servertest.PollNumber).Body.String(), "<dt>组织单位")
+	require.Contains(t, top, `<dd class="text">`+cost)
+	require.NotContains(t, rest, cost)
+}
+
 // TestRollOnTheWall: the roll is there to print once it is on display, without the names that nobody needs.
 func TestRollOnTheWall(t *testing.T) {
 	t.Parallel()

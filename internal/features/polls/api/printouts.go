@@ -202,7 +202,7 @@ func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ball
 	}
 	out := make([]printedLetter, len(letters))
 	for i, l := range letters {
-		code, err := document.QRCode(l.Link, 40)
+		code, err := document.QRCode(l.Link, 32)
 		if err != nil {
 			return nil, err
 		}

@@ -1,10 +1,12 @@
 package api_test
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/base64"
 	"fmt"
 	"io"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -62,6 +64,21 @@ func TestLettersAsDocument(t *testing.T) {
 	require.Equal(t, []any{true, int64(10), "0003"}, []any{board.Letters[0].Silent, board.Letters[0].Letters, board.Letters[0].First})
 	require.Equal(t, "打印投票口令信", board.Readings[0].What)
 	servertest.RefusedWith(t, printed(w, "director", "letters", "&filter=building%3D9"), 409, "poll.nobody")
+}
+
+func TestLetterIndentsEveryLineOfTheCostAlike(t *testing.T) {
+	t.Parallel()
+	w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Effect = "总价：96 万元\n业主分摊：56 万元" })
+	word := w.As("director").Do(http.MethodGet, "/documents/poll.letters/docx?case="+servertest.PollNumber, nil).Body.Bytes()
+	parts, err := zip.NewReader(bytes.NewReader(word), int64(len(word)))
+	require.NoError(t, err)
+	body, err := fs.ReadFile(parts, "word/document.xml")
+	require.NoError(t, err)
+	before, _, found := strings.Cut(string(body), "总价：")
+	require.True(t, found)
+	format := before[strings.LastIndex(before, "<w:pPr"):]
+	require.Contains(t, format, "w:left=")
+	require.NotContains(t, format, "w:firstLine")
 }
 
 // TestPrintoutsFollowTheRoutes: a printout is for those who may call the route with the same data.

@@ -22,6 +22,7 @@ export function NoticeScreen({ vote, onNext, onReceipt, onLeave }: Props) {
   );
   return (
     <Screen step={2} title={poll.title} foot={next}>
+      {vote.training && <p className="r-problem">演练环境：这里的内容只供练习，不作数。</p>}
       <div className="r-state">
         {ballot && (
           <p>

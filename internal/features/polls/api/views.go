@@ -214,6 +214,7 @@ type OpenedVote struct {
 	MayVote  bool          `json:"may_vote" doc:"on the web, now; with a ballot already: change it"`
 	Verifier string        `json:"verifier"`
 	Now      time.Time     `json:"now"`
+	Training bool          `json:"training,omitempty" doc:"this is a demonstration or a training district"`
 }
 
 // OpenedPoll is the vote as its voter sees it.

@@ -51,7 +51,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	}
 	o := OpenedVote{
 		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
-		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now,
+		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now, Training: rest.SiteOf(ctx).Training,
 	}
 	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
 		return nil, err

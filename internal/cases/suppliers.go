@@ -18,11 +18,15 @@ func (m Loaded) mayKnowSuppliers() bool {
 	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
 }
 
-// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. It reads the whole log,
-// because every later hash covers that name.
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. Of a case with
+// linked cases it reads the whole log, because every later hash covers that name.
 func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
 	if m.mayKnowSuppliers() {
 		return false, nil
+	}
+	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	if err != nil || family == nil {
+		return false, err
 	}
 	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
 	return slices.ContainsFunc(events, openedBySupplier), err

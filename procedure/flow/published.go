@@ -21,8 +21,11 @@ type Published struct {
 // stores nothing.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var d Definition
-	if err := json.Unmarshal(text, &d); err != nil || !IsReadableFormat(d.Format) {
-		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read: %w", kind, version, d.Format, err)
+	if err := json.Unmarshal(text, &d); err != nil {
+		return nil, fmt.Errorf("definition %s, version %d cannot be read: %w", kind, version, err)
+	}
+	if !IsReadableFormat(d.Format) {
+		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read", kind, version, d.Format)
 	}
 	p := d.Procedure()
 	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public

@@ -172,14 +172,15 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	return strings.Join(parts, "；")
 }
 
-// selectRepairCases returns those of an incident's first maxRepairedCases cases that numbers names; other numbers are ignored.
-// Empty numbers selects all, and is refused if there are more. An empty result is refused too.
+// selectRepairCases returns those cases of an incident that numbers names, or all if it is empty; other numbers are ignored.
+// It refuses a result that is empty or has more than maxRepairedCases.
 func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
-	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRepairedCases)
+	cases, err := record.ReadAll(func(after string) (record.Page[ops.Affected], error) {
+		return s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, after, maxRepairedCases)
+	})
 	if err != nil {
 		return nil, err
 	}
-	cases := page.Items
 	if number := i.Facts[ops.FactCase]; len(cases) == 0 && number != "" {
 		cases = []ops.Affected{{Number: number}}
 	}
@@ -189,7 +190,7 @@ func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers
 	switch {
 	case len(cases) == 0:
 		return nil, procedure.Conflictf("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
-	case len(numbers) == 0 && page.Next != "":
+	case len(cases) > maxRepairedCases:
 		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRepairedCases)
 	}
 	return cases, nil

@@ -69,9 +69,9 @@ func (x Sessions) End(ctx context.Context, names ...string) error {
 	return db.ErrorOf(result, "end the sessions")
 }
 
-// DeleteCtx deletes a session's row at once. Unlike End, it does not keep a later Save from creating the session again.
+// DeleteCtx is End for the session of a token.
 func (x Sessions) DeleteCtx(ctx context.Context, token string) error {
-	return db.ErrorOf(x.s.db.Write(ctx).Where("token = ?", db.Hash([]byte(token))).Delete(&sessionRow{}), "end the session")
+	return x.End(ctx, db.Hash([]byte(token)))
 }
 
 // Find, Commit and Delete complete the interface; scs calls the ones with a context.

@@ -58,7 +58,7 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 
 // callShared returns the result of ask, which concurrent callers with the same name share. If ctx ends first, it returns ctx's
 // error and leaves ask running: a call to a network folder that hangs ignores contexts.
-func callUntilDone[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
+func callShared[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
 	select {
 	case r := <-calls.DoChan(name, func() (any, error) { return ask() }):
 		return r.Val.(T), r.Err
@@ -69,7 +69,7 @@ func callUntilDone[T any](ctx context.Context, calls *singleflight.Group, name s
 
 // Files writes, reads and deletes a small file in the file store, and returns how long that took. It reuses a success for probeValidFor.
 func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
-	return callUntilDone(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
+	return callShared(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
 		began := s.now()
 		if began.Sub(s.probed) < probeValidFor {
 			return s.probe, nil
@@ -98,7 +98,7 @@ func (s *storage) filesDir() string {
 // Disks returns the free and total space under the folders of data, attachments and backups. It omits a missing folder, which the
 // probe or the backup that needs it reports.
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
-	return callUntilDone(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
+	return callShared(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
 		add := func(place, title, dir string) {
 			if free, size, err := backupfile.DiskSpace(dir); err == nil {
 				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})

@@ -22,9 +22,9 @@ const CodeChoice = "form.unknown_choice"
 func (p Procedure) findOutOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
 	_ = json.Unmarshal(p.UI, &ui) // an unreadable layout has no widgets
-	old := findViolations(schema.Properties[field], ui.Widgets, field, field, decodeContent(was))
+	old := findViolations(schema.Properties[field], ui.Widgets, field, field, decodeForComparison(was))
 	var found []Finding
-	for _, v := range findViolations(schema.Properties[field], ui.Widgets, field, field, decodeContent(sent)) {
+	for _, v := range findViolations(schema.Properties[field], ui.Widgets, field, field, decodeForComparison(sent)) {
 		if !slices.Contains(old, v) && (v.Code != CodeLimit || p.Definition == "") {
 			found = append(found, v.Finding)
 		}

@@ -203,7 +203,7 @@ var describers = map[EventType]describer{
 	TaskUrged: newDescriber("urge", func(e Event, p Urged) string {
 		return fmt.Sprintf("%s催办（今日第 %d 次）。", actorPrefix(e), p.Nth)
 	}),
-	TaskMoved:     newDescriber("move", describeMove),
+	TaskMoved:     newDescriber("move", describeTaskMove),
 	TaskBlocked:   newDescriber("pause", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "等加签或受委派人先办。") }),
 	TaskUnblocked: newDescriber("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
 	TaskRedated: newDescriber("clock", func(e Event, p Redated) string {
@@ -278,7 +278,7 @@ var describers = map[EventType]describer{
 	}),
 }
 
-func describeMove(e Event, p Moved) string {
+func describeTaskMove(e Event, p Moved) string {
 	text := actorPrefix(e) + p.How.Title() + "给 " + p.Holder.Title()
 	switch {
 	case p.Recused != nil:

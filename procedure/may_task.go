@@ -34,7 +34,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		if err := d.checkPost(c); err != nil {
 			return err
 		}
-		return d.checkRepair(*t, c)
+		return d.checkOperatorAction(*t, c)
 	}
 	if err := d.checkActsForHolder(*t, c); err != nil {
 		return err
@@ -160,7 +160,7 @@ func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 
 // checkOperatorAction refuses an operator's return, escalation or extension that the task does not allow now. None of them moves
 // the case forward, because an operator may not take a legally required step for its holder.
-func (d Snapshot) checkRepair(t TaskSnapshot, c Command) *Error {
+func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
 		return t.checkReturnPossible()
@@ -192,7 +192,7 @@ func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 		return t.errClosed(by)
 	case !t.Holder.IsHeldBy(by):
 		return NotHolder(t.Holder)
-	case len(d.pendingSigners(t)) == 0:
+	case len(d.openSignerTasks(t)) == 0:
 		return NoSigner()
 	case t.Late:
 		return t.errClosed(by)

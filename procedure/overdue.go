@@ -34,33 +34,33 @@ type Delay struct {
 
 // describe appends to a status sentence that the stage was already overdue, by how much, and under which holder.
 func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
-	w = w.plain("；本环节已超期")
+	w = w.addPlain("；本环节已超期")
 	if d.Left != nil && d.Left.Overdue > 0 {
-		w = w.plain(" " + formatPeriod(d.Left.Overdue, d.Left.Unit))
+		w = w.addPlain(" " + formatPeriod(d.Left.Overdue, d.Left.Unit))
 	}
 	if d.By == nil {
-		return w.plain("，超期发生在接手以前")
+		return w.addPlain("，超期发生在接手以前")
 	}
-	return w.plain("，超期时在 ").strong(d.By.Title()).plain(" 手上")
+	return w.addPlain("，超期时在 ").addStrong(d.By.Title()).addPlain(" 手上")
 }
 
 // describeUnmanned appends to a status sentence why no user can act on the task, and who can fix that.
 func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
-	w = w.plain(p.Title + "无人可办：")
+	w = w.addPlain(p.Title + "无人可办：")
 	role := "「" + p.Holder.PostTitle() + "」"
 	switch {
 	case p.Recused:
-		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
+		return w.addStrong(p.Holder.Post()).addPlain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
 	case p.Holder.IsMissing():
-		return w.plain("还没有任何单位设有").strong(role).plain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+		return w.addPlain("还没有任何单位设有").addStrong(role).addPlain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
 	case p.Holder.Role == Service:
-		return w.strong(p.Holder.Title()).plain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")
+		return w.addStrong(p.Holder.Title()).addPlain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")
 	case p.Holder.User != "" && p.Disabled:
-		return w.strong(p.Holder.Title()).plain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
+		return w.addStrong(p.Holder.Title()).addPlain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
-		return w.strong(p.Holder.Title()).plain(" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接")
+		return w.addStrong(p.Holder.Title()).addPlain(" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接")
 	case p.Disabled:
-		return w.strong(p.Holder.Title()).plain(" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派")
+		return w.addStrong(p.Holder.Title()).addPlain(" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派")
 	}
-	return w.strong(p.Holder.Title()).plain(" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派")
+	return w.addStrong(p.Holder.Title()).addPlain(" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派")
 }

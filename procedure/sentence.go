@@ -63,11 +63,11 @@ type Suspension struct {
 }
 
 func (s *Suspension) describe(now time.Time) Sentence {
-	w := sentenceBuilder{}.plain("已挂起：").strong(s.By).plain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
+	w := sentenceBuilder{}.addPlain("已挂起：").addStrong(s.By).addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
 	if s.Why != "" {
-		w = w.plain("。理由：" + strings.TrimSuffix(s.Why, "。"))
+		w = w.addPlain("。理由：" + strings.TrimSuffix(s.Why, "。"))
 	}
-	return w.plain("。").build(TonePaused)
+	return w.addPlain("。").build(TonePaused)
 }
 
 // Pending is one open task.
@@ -118,15 +118,15 @@ func (s Situation) Say() Sentence {
 	case len(s.Open) > 0:
 		return s.describeOpenTasks()
 	case len(s.Waits) > 0:
-		return sentenceBuilder{}.plain("现在等 ").addWait(s.Waits[0], s.Now).plain("。").build(ToneNormal)
+		return sentenceBuilder{}.addPlain("现在等 ").addWait(s.Waits[0], s.Now).addPlain("。").build(ToneNormal)
 	}
-	return sentenceBuilder{}.plain("正在流转，暂无待办。").build(ToneNormal)
+	return sentenceBuilder{}.addPlain("正在流转，暂无待办。").build(ToneNormal)
 }
 
 // Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
 	if p.Optional && p.Still == nil {
-		return sentenceBuilder{}.strong(p.Holder.Title()).plain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
+		return sentenceBuilder{}.addStrong(p.Holder.Title()).addPlain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder
@@ -165,43 +165,43 @@ func (p Procedure) StateName(s CaseState) string {
 }
 
 func (s Situation) describeEnded() Sentence {
-	w := sentenceBuilder{}.strong(cmp.Or(s.Ending, endings[s.State]))
+	w := sentenceBuilder{}.addStrong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
-		w = w.plain("，" + formatDay(*s.Closed, s.Now))
+		w = w.addPlain("，" + formatDay(*s.Closed, s.Now))
 	}
 	if result := strings.TrimSuffix(s.Result, "。"); result != "" && result != w[0].Text {
-		w = w.plain("：" + result)
+		w = w.addPlain("：" + result)
 	}
-	return w.plain("。").build(ToneDone)
+	return w.addPlain("。").build(ToneDone)
 }
 
 // describe returns the status of a paused clock: whom or what the case waits for, since when, and the time left afterwards.
 func (p *Standing) describe(now time.Time) Sentence {
-	w := sentenceBuilder{}.plain("已暂停计时：")
+	w := sentenceBuilder{}.addPlain("已暂停计时：")
 	switch {
 	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }): // Who paused it
-		w = w.plain("等" + p.For + "的结果，由 ").strong(p.Who).plain(" 登记")
+		w = w.addPlain("等" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
-		w = w.plain("等 ").strong(p.Who).plain(" " + p.For)
+		w = w.addPlain("等 ").addStrong(p.Who).addPlain(" " + p.For)
 	case p.Who != "":
-		w = w.plain("等 ").strong(p.Who)
+		w = w.addPlain("等 ").addStrong(p.Who)
 	default:
-		w = w.plain(p.For)
+		w = w.addPlain(p.For)
 	}
-	w = w.plain("，自" + formatDay(p.Since, now) + "起不计入期限")
+	w = w.addPlain("，自" + formatDay(p.Since, now) + "起不计入期限")
 	if p.Left.N > 0 {
-		w = w.plain("，恢复后还剩 " + formatPeriod(p.Left.N, p.Left.Unit))
+		w = w.addPlain("，恢复后还剩 " + formatPeriod(p.Left.N, p.Left.Unit))
 	}
-	return w.plain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
+	return w.addPlain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
 }
 
 // describeInForce returns the status of a case that took effect when it was filed, and names who has not yet acknowledged it.
 func (s Situation) describeInForce() Sentence {
-	w := sentenceBuilder{}.strong("已生效")
+	w := sentenceBuilder{}.addStrong("已生效")
 	if len(s.Open) > 0 {
-		w = w.plain("；尚未确认收到回执：").addHolders(s.Open)
+		w = w.addPlain("；尚未确认收到回执：").addHolders(s.Open)
 	}
-	return w.plain("。").build(ToneDone)
+	return w.addPlain("。").build(ToneDone)
 }
 
 // describeOpenTasks returns the status of a case with open tasks: the most urgent task in full, and a count of the others.
@@ -228,18 +228,18 @@ func (s Situation) describeOpenTasks() Sentence {
 		w, tone = s.describeLate(first, same), ToneRed
 	default:
 		if first.Card == CardYellow {
-			w, tone = w.plain("已黄牌："), ToneYellow
+			w, tone = w.addPlain("已黄牌："), ToneYellow
 		}
-		w = s.describeDue(w.plain("现在等 "), first, same)
+		w = s.describeDue(w.addPlain("现在等 "), first, same)
 	}
 	if d := first.Delay; d != nil && !(first.isLate() && d.By != nil && *d.By == first.Holder) {
 		w, tone = d.describe(w), ToneRed
 	}
-	w = w.plain(describeOtherTasks(first, rest))
+	w = w.addPlain(describeOtherTasks(first, rest))
 	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
-		w = w.plain("；同时等 ").addWait(s.Waits[i], s.Now)
+		w = w.addPlain("；同时等 ").addWait(s.Waits[i], s.Now)
 	}
-	return w.plain("。").build(tone)
+	return w.addPlain("。").build(tone)
 }
 
 // describeOtherTasks returns a clause that counts rest, the open tasks not yet mentioned, or "" if there are none. The clause
@@ -262,29 +262,29 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 
 // describeLate starts a sentence saying that the holders of the tasks in all are late, with the delay and escalation of task first.
 func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
-	w := sentenceBuilder{}.plain("已超期：")
+	w := sentenceBuilder{}.addPlain("已超期：")
 	if first.Card == CardRed {
-		w = sentenceBuilder{}.plain("已红牌：")
+		w = sentenceBuilder{}.addPlain("已红牌：")
 	}
-	w = w.addHolders(all).plain(" 还没有办理「" + first.Title + "」")
+	w = w.addHolders(all).addPlain(" 还没有办理「" + first.Title + "」")
 	if l := first.Left; l != nil && l.Overdue > 0 {
-		w = w.plain("，超期 " + formatPeriod(l.Overdue, l.Unit))
+		w = w.addPlain("，超期 " + formatPeriod(l.Overdue, l.Unit))
 	}
 	if first.Escalated == "" {
 		return w
 	}
-	w = w.plain("，已上报 ").strong(first.Escalated)
+	w = w.addPlain("，已上报 ").addStrong(first.Escalated)
 	if first.EscalatedAt != nil {
-		w = w.plain("，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
+		w = w.addPlain("，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
 	}
 	return w
 }
 
 // describeDue appends to w the holders of the tasks in all, then the duty, deadline and time left of the task first.
 func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) sentenceBuilder {
-	w = w.addHolders(all).plain(" " + first.Does)
+	w = w.addHolders(all).addPlain(" " + first.Does)
 	if first.Blocked {
-		return w.plain("，须等加签或者受委派的人先办")
+		return w.addPlain("，须等加签或者受委派的人先办")
 	}
 	if first.Due == nil || first.Left == nil {
 		return w.addExpectedDay(first.Expected, s.Now)
@@ -296,13 +296,13 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 		day = formatDay(*first.Due, s.Now) + first.Due.In(calendar.Zone).Format(" 15:04")
 	}
 	if first.Left.N == 0 {
-		return w.plain("，").strong("今天").plain(" 到期")
+		return w.addPlain("，").addStrong("今天").addPlain(" 到期")
 	}
-	w = w.plain("，")
+	w = w.addPlain("，")
 	if first.Left.Provisional {
-		w = w.plain("暂定 ")
+		w = w.addPlain("暂定 ")
 	}
-	return w.strong(day).plain(" 前，还剩 ").strong(formatPeriod(first.Left.N, first.Left.Unit))
+	return w.addStrong(day).addPlain(" 前，还剩 ").addStrong(formatPeriod(first.Left.N, first.Left.Unit))
 }
 
 // namesParty reports whether the wait is for somebody, and not for time alone.
@@ -310,16 +310,16 @@ func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
-		w = w.strong(x.Court).plain(" " + WaitSubject(x.For))
+		w = w.addStrong(x.Court).addPlain(" " + WaitSubject(x.For))
 	} else {
-		w = w.strong(waitLabel(x.For))
+		w = w.addStrong(waitLabel(x.For))
 	}
 	switch {
 	case x.Until == nil:
 	case x.Begins:
-		w = w.plain("，").strong(formatDay(*x.Until, now)).plain(" 起")
+		w = w.addPlain("，").addStrong(formatDay(*x.Until, now)).addPlain(" 起")
 	default:
-		w = w.plain("，至 ").strong(formatDay(x.Until.Add(-time.Nanosecond), now))
+		w = w.addPlain("，至 ").addStrong(formatDay(x.Until.Add(-time.Nanosecond), now))
 	}
 	return w
 }
@@ -346,19 +346,19 @@ func waitLabel(what string) string {
 
 type sentenceBuilder []Phrase
 
-func (w sentenceBuilder) plain(text string) sentenceBuilder { return append(w, Phrase{Text: text}) }
-func (w sentenceBuilder) strong(text string) sentenceBuilder {
+func (w sentenceBuilder) addPlain(text string) sentenceBuilder { return append(w, Phrase{Text: text}) }
+func (w sentenceBuilder) addStrong(text string) sentenceBuilder {
 	return append(w, Phrase{Text: text, Strong: true})
 }
 
 func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) sentenceBuilder {
 	switch {
 	case day.IsZero():
-		return w.plain("（未设期限）")
+		return w.addPlain("（未设期限）")
 	case calendar.DateOf(now).After(day):
-		return w.plain("，原预计 ").strong(day.Seen(now)).plain(" 前，至今未办")
+		return w.addPlain("，原预计 ").addStrong(day.Seen(now)).addPlain(" 前，至今未办")
 	}
-	return w.plain("，预计 ").strong(day.Seen(now)).plain(" 前")
+	return w.addPlain("，预计 ").addStrong(day.Seen(now)).addPlain(" 前")
 }
 
 // addHolders appends the names of the first two tasks' holders, followed by the total number if there are more.
@@ -371,11 +371,11 @@ func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 			if slices.ContainsFunc(all, func(p Pending) bool { return p.Holder.User == "" }) {
 				measure = "家"
 			}
-			return w.plain(fmt.Sprintf(" 等 %d %s", len(all), measure))
+			return w.addPlain(fmt.Sprintf(" 等 %d %s", len(all), measure))
 		case i > 0:
-			w = w.plain("、")
+			w = w.addPlain("、")
 		}
-		w = w.strong(p.Holder.Title())
+		w = w.addStrong(p.Holder.Title())
 	}
 	return w
 }

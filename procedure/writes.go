@@ -41,11 +41,11 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	for _, field := range slices.Concat(a.readOnly, a.later) {
 		value, given := form[field]
 		later := slices.Contains(a.later, field)
-		if later && decodeContent(value) == nil && (p.Definition != "" || p.Stages[p.firstAskingStage(field)].Anew) {
+		if later && decodeForComparison(value) == nil && (p.Definition != "" || p.Stages[p.firstAskingStage(field)].Anew) {
 			delete(form, field)
 			continue
 		}
-		if given && !schema.Properties[field].isSameValue(was[field], value) && !(later && decodeContent(value) == nil) {
+		if given && !schema.Properties[field].isSameValue(was[field], value) && !(later && decodeForComparison(value) == nil) {
 			w.Refused = append(w.Refused, p.readOnlyFinding(schema, field, later))
 		}
 		delete(form, field)
@@ -54,7 +54,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		}
 	}
 	for field, value := range form { // several procedures may share one type of form, each with a part of its fields
-		if _, known := schema.Properties[field]; !known && decodeContent(value) != nil && !(formField{}).isSameValue(was[field], value) {
+		if _, known := schema.Properties[field]; !known && decodeForComparison(value) != nil && !(formField{}).isSameValue(was[field], value) {
 			return Written{}, errMalformed
 		} else if !known && p.Definition != "" && was[field] != nil { // an empty field of the version before a migration
 			delete(form, field)
@@ -66,10 +66,10 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	at, _ := p.Stage(stage)
 	w.Filled = len(at.Asks) > 0 && at.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
-		if reflect.DeepEqual(decodeContent(was[field]), decodeContent(form[field])) {
+		if reflect.DeepEqual(decodeForComparison(was[field]), decodeForComparison(form[field])) {
 			continue
 		}
-		fresh := decodeContent(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
+		fresh := decodeForComparison(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
 		w.Changed, w.Filled = true, w.Filled && fresh
 	}
 	var err error
@@ -127,12 +127,12 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 
 // isSameValue reports whether sent equals the stored value, was. If was is empty, the field's default counts as equal too.
 func (f formField) isSameValue(was, sent json.RawMessage) bool {
-	old, value := decodeContent(was), decodeContent(sent)
-	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(decodeContent(f.Default), value)
+	old, value := decodeForComparison(was), decodeForComparison(sent)
+	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(decodeForComparison(f.Default), value)
 }
 
 // decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become nil, at any depth.
-func decodeContent(raw json.RawMessage) any {
+func decodeForComparison(raw json.RawMessage) any {
 	var v any
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()

@@ -96,7 +96,7 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
 		return newError(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定", f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
-		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, spaceBeforeDigit(f.Text()))
+		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, prefixSpaceIfDigit(f.Text()))
 	case !f.Editable():
 		return newError(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
 	case len(f.Choices) > 0 || f.Unit == UnitFlag:
@@ -114,10 +114,10 @@ func (f Figure) boundText(bound int64) string {
 	if bound == 0 {
 		return " 0"
 	}
-	return spaceBeforeDigit(f.formatValue(bound))
+	return prefixSpaceIfDigit(f.formatValue(bound))
 }
 
-func spaceBeforeDigit(text string) string {
+func prefixSpaceIfDigit(text string) string {
 	if text != "" && text[0] >= '0' && text[0] <= '9' {
 		return " " + text
 	}

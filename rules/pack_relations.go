@@ -93,9 +93,9 @@ func (p Pack) contradictions() (found []Objection) {
 			add(key, "“%s”（%s）%s“%s”（%s）：请调整其中一项", small.Title, small.Text(), below, large.Title, large.Text())
 		case slices.ContainsFunc(found, func(earlier Objection) bool { return earlier.Key == key }):
 		case small.Fixed:
-			add(key, againstLaw, large.Title, above, spaceBeforeDigit(small.Text()), small.Source.Article, small.Title, large.Value)
+			add(key, againstLaw, large.Title, above, prefixSpaceIfDigit(small.Text()), small.Source.Article, small.Title, large.Value)
 		default:
-			add(key, againstLaw, small.Title, below, spaceBeforeDigit(large.Text()), large.Source.Article, large.Title, small.Value)
+			add(key, againstLaw, small.Title, below, prefixSpaceIfDigit(large.Text()), large.Source.Article, large.Title, small.Value)
 		}
 	}
 	for _, t := range figureTotals[p.ID] {

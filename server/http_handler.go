@@ -100,7 +100,7 @@ func (s *Server) withObservation(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
 		setSecurityHeaders(w.Header(), s.Site, s.Proxies.OverTLS(r))
-		if from, is := s.Proxies.Unnamed(r); is && s.UnnamedProxy.Note(from.String()) {
+		if from, is := s.Proxies.UntrustedLocalProxy(r); is && s.UnnamedProxy.Note(from.String()) {
 			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
 		}
 		ctx, known, span := s.startObservation(r)

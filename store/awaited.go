@@ -26,7 +26,7 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 		return nil, err
 	}
 	due, err := r.OverdueAt(ctx, day.End())
-	return sortItems(append(items, due...)), err
+	return sortItemsByDue(append(items, due...)), err
 }
 
 // OverdueAt returns an item for each required open task whose deadline has passed at the moment by. The query lists all card
@@ -119,7 +119,7 @@ func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, erro
 
 // addIfLate appends item if it is late at l.by. It sets item.Superior from the responsible post, the seat that the stage
 // escalates to, and filer, the unit that filed the case.
-func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
+func (l *itemList) addIfLate(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
 	if item.Late(l.by) {
 		item.Superior = l.posts.Superior(post, escalateTo, filer)
 		l.items = append(l.items, item)
@@ -129,7 +129,7 @@ func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo proc
 // addWithFollower appends an item without a task if it is late, held by the post that awaited.Posts.Follower picks for c and duty.
 func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
-	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
+	l.addIfLate(item, item.Holder, procedure.Seat{}, c.Unit)
 }
 
 // stagedTask is a task with the declaration of its stage.
@@ -162,7 +162,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 // addTask appends the item of a task if it is late, with the superior that the task's stage names.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
-	l.add(item, t.Post(), t.stage.EscalateTo, t.filer)
+	l.addIfLate(item, t.Post(), t.stage.EscalateTo, t.filer)
 }
 
 // addDeadlines adds the required tasks that are past their deadline.
@@ -306,10 +306,10 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 			l.items[i].Obstacle = awaited.Vacancy
 		}
 	}
-	return sortItems(l.items), nil
+	return sortItemsByDue(l.items), nil
 }
 
-func sortItems(items []awaited.Item) []awaited.Item {
+func sortItemsByDue(items []awaited.Item) []awaited.Item {
 	slices.SortFunc(items, func(a, b awaited.Item) int { return cmp.Or(a.Due.Compare(b.Due), cmp.Compare(a.Cause, b.Cause)) })
 	return items
 }

@@ -123,14 +123,14 @@ func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
 	}
 	for _, number := range slices.Sorted(maps.Keys(texts)) {
 		terms := indexTerms(strings.Join(texts[number], " "))
-		if err := r.saveTerms(tx, number, strings.Join(terms, " ")); err != nil {
+		if err := r.saveFullTextTerms(tx, number, strings.Join(terms, " ")); err != nil {
 			return fmt.Errorf("index closed cases: %w", err)
 		}
 	}
 	return nil
 }
 
-func (r *Reader) saveTerms(tx *gorm.DB, number, terms string) error {
+func (r *Reader) saveFullTextTerms(tx *gorm.DB, number, terms string) error {
 	if r.db.Postgres() {
 		return tx.Exec(`INSERT INTO fts_cases (case_number, terms) VALUES (?, CAST(? AS tsvector))
 			ON CONFLICT (case_number) DO UPDATE SET terms = excluded.terms`, number, terms).Error

@@ -36,7 +36,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if err != nil {
 		return p, err
 	}
-	if body, err = s.vault.Seal(body, preparationOwner(p.ID)); err != nil {
+	if body, err = s.vault.Seal(body, preparationAssociatedData(p.ID)); err != nil {
 		return p, err
 	}
 	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}

@@ -28,7 +28,7 @@ func setNameAtClosing(t *record.Task, unit UnitRow) error {
 		return nil
 	}
 	former, err := db.Decode[[]record.FormerUnit](unit.Former)
-	t.Holder.UnitName = record.Unit{Name: unit.Name, Former: former}.UpdateName(t.Holder.UnitName, *t.ClosedAt)
+	t.Holder.UnitName = record.Unit{Name: unit.Name, Former: former}.CorrectedName(t.Holder.UnitName, *t.ClosedAt)
 	return err
 }
 

@@ -125,7 +125,7 @@ func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) b
 
 func anyRole(procedure.Role) bool { return true }
 
-func isActingRole(r procedure.Role) bool { return !r.IsReadOnly() }
+func isWritingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 
 // enteredIn holds for the holder row of the user who entered a complaint in one of some units. That row names the district, so that the
 // user's own unit does not see the case.

@@ -135,7 +135,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 
 // todoConditions returns the condition for the open tasks of each holder of a scope.
 func todoConditions(s record.Scope) []condition {
-	return ownerConditions(holdersOf(s, isActingRole), tasksTable, where("open = TRUE"))
+	return ownerConditions(holdersOf(s, isWritingRole), tasksTable, where("open = TRUE"))
 }
 
 // overdueCondition selects the open tasks that have a red card, in all cases that a scope sees.

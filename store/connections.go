@@ -80,7 +80,7 @@ func (s *Store) DeleteConnection(ctx context.Context, c record.Connection, entry
 // changeConnection runs a write and its audit entry in one transaction. It refuses if the write changes no row.
 func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, change func(*gorm.DB) *gorm.DB) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := db.RequireChange(change(tx), "change a connection", record.ErrConnectionMoved()); err != nil {
+		if err := db.RequireChange(change(tx), "change a connection", record.ErrConnectionChanged()); err != nil {
 			return err
 		}
 		return Audit(tx, entry)

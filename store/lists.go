@@ -59,13 +59,13 @@ func parseVersion(version string) (year, n int, err error) {
 	a, b, ok := strings.Cut(version, ".")
 	year, err1 := strconv.Atoi(a)
 	n, err2 := strconv.Atoi(b)
-	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || listVersion(year, n) != version {
+	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || formatListVersion(year, n) != version {
 		return 0, 0, db.Invalid(CodeVersion, "清单版本 %.40q 无效：应形如 2026.3", version)
 	}
 	return year, n, nil
 }
 
-func listVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
+func formatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
 
 func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, error) {
 	year, n, err := parseVersion(v.Version)
@@ -127,7 +127,7 @@ func (s *Store) AllocateListVersion(
 		if base, err = newestVersion(tx, district, year, int(n)); err != nil {
 			return err
 		}
-		version = listVersion(year, int(n))
+		version = formatListVersion(year, int(n))
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
 		return db.ErrorOf(tx.Create(&row), "give the list version")
 	})

@@ -35,7 +35,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 		if newest.Year > year {
 			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份在今年以后，不能再导入今年的", newest.Version)
 		}
-		v.Version = listVersion(year, int(n))
+		v.Version = formatListVersion(year, int(n))
 		if err := importList(tx, v); err != nil {
 			return err
 		}

@@ -238,9 +238,9 @@ func (r *Reader) decryptCommand(tx *gorm.DB, row commandRow) (record.Command, er
 
 // Drafts and preparations belong to no case yet, and are encrypted whole with the key ring.
 
-func draftOwner(user, id string) string { return "draft " + user + " " + id }
+func draftAssociatedData(user, id string) string { return "draft " + user + " " + id }
 
-func preparationOwner(id string) string { return "preparation " + id }
+func preparationAssociatedData(id string) string { return "preparation " + id }
 
 // encryptedPrefix begins every text that the vault has encrypted, and no JSON.
 const encryptedPrefix = "v1."
@@ -258,18 +258,18 @@ func (v *Vault) decryptOrPlain(stored, owner string) (string, error) {
 }
 
 func (v *Vault) encryptDraft(row draftRow) (_ draftRow, err error) {
-	if row.Title, err = v.Seal(row.Title, draftOwner(row.UserID, row.ID)); err != nil {
+	if row.Title, err = v.Seal(row.Title, draftAssociatedData(row.UserID, row.ID)); err != nil {
 		return row, err
 	}
-	row.Form, err = v.Seal(row.Form, draftOwner(row.UserID, row.ID))
+	row.Form, err = v.Seal(row.Form, draftAssociatedData(row.UserID, row.ID))
 	return row, err
 }
 
 func (v *Vault) decryptDraft(row draftRow) (_ record.Draft, err error) {
 	if strings.HasPrefix(row.Form, encryptedPrefix) {
 		var title error
-		row.Title, title = v.decryptOrPlain(row.Title, draftOwner(row.UserID, row.ID))
-		row.Form, err = v.decryptOrPlain(row.Form, draftOwner(row.UserID, row.ID))
+		row.Title, title = v.decryptOrPlain(row.Title, draftAssociatedData(row.UserID, row.ID))
+		row.Form, err = v.decryptOrPlain(row.Form, draftAssociatedData(row.UserID, row.ID))
 		if err = errors.Join(title, err); err != nil {
 			return record.Draft{}, err
 		}
@@ -278,7 +278,7 @@ func (v *Vault) decryptDraft(row draftRow) (_ record.Draft, err error) {
 }
 
 func (v *Vault) decryptPreparation(row preparationRow) (record.Preparation, error) {
-	body, err := v.decryptOrPlain(row.Body, preparationOwner(row.ID))
+	body, err := v.decryptOrPlain(row.Body, preparationAssociatedData(row.ID))
 	if err != nil {
 		return record.Preparation{}, err
 	}

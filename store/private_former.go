@@ -171,7 +171,7 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 		}
 	}
 	for _, row := range preparations {
-		body, err := s.vault.Seal(row.Body, preparationOwner(row.ID))
+		body, err := s.vault.Seal(row.Body, preparationAssociatedData(row.ID))
 		if err != nil {
 			return err
 		}
@@ -210,7 +210,7 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 }
 
 // acceptsLegacyEvent reports whether e was encrypted after hashing and matches the hash noted then; with the key, its original too.
-func (c legacyVerifier) isEventIntact(e procedure.Event) bool {
+func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	if !hasEncryptedFields(e.Fields) || c.hashes[e.Seq] != e.Sum() {
 		return false
 	}
@@ -220,7 +220,7 @@ func (c legacyVerifier) isEventIntact(e procedure.Event) bool {
 }
 
 // acceptsLegacyForm reports whether f was encrypted after hashing and matches the hash noted then; with the key, its original too.
-func (c legacyVerifier) isFormIntact(f filingRow) bool {
+func (c legacyVerifier) acceptsLegacyForm(f filingRow) bool {
 	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false
 	}

@@ -17,7 +17,7 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	if json.Unmarshal(e.Data, &n) != nil {
 		return nil // the projection refuses it
 	}
-	r, err := s.renameUnits(tx, e.Case, n, before)
+	r, err := s.noticeWithCurrentUnitNames(tx, e.Case, n, before)
 	if err != nil {
 		return err
 	}

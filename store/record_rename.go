@@ -15,7 +15,7 @@ import (
 
 // noticeWithCurrentUnitNames returns n's body and facts for storing. In the body it replaces the names of units that were renamed
 // or merged since the case began; Renaming holds the title and the other texts that this changes.
-func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
+func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
 	r := procedure.NoticeRecord{Body: n.Blocks(), Facts: n.Facts}
 	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {

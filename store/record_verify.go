@@ -56,7 +56,7 @@ func (w *chainVerifier) checkNext(e procedure.Event) {
 	if e.Prev != w.last.Hash {
 		w.addBreak(e.Seq, "与上一项记录的摘要不符")
 	}
-	if e.Sum() != e.Hash && !w.former.isEventIntact(e) {
+	if e.Sum() != e.Hash && !w.former.acceptsLegacyEvent(e) {
 		w.addBreak(e.Seq, "内容与摘要不符，记录被改动过")
 	}
 	w.last.Head, w.last.Hash = e.Seq, e.Hash
@@ -76,7 +76,7 @@ func verifyForm(tx *gorm.DB, v *record.Verification, former legacyVerifier) erro
 	if !found {
 		return err
 	}
-	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.isFormIntact(filing) {
+	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.acceptsLegacyForm(filing) {
 		v.Broken = append(v.Broken, record.Break{Why: "申报表与其摘要不符，申报内容被改动过"})
 	}
 	return nil

@@ -49,7 +49,7 @@ func (v *Vault) Digests(text string) (all [][]byte) {
 // EncryptWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.
 // Call it before any other use, and after the stores of the features are built.
 func (s *Store) EncryptWith(ctx context.Context, secret [32]byte) error {
-	return s.EncryptWithRing(ctx, seal.Only(secret))
+	return s.EncryptWithRing(ctx, seal.SingleKeyRing(secret))
 }
 
 // CaseSecret returns the installation secret under which a case was filed, or the first secret if number is empty or unknown.

@@ -16,9 +16,9 @@ func (s *Store) EncryptedColumns() []rolls.Column {
 	all := []rolls.Column{
 		s.EncryptedColumn("保密栏目的密钥", "private_keys", "secret", ByKey(privateOwner), "case_number"),
 		s.EncryptedColumn("保密栏目的密钥", "private_keys", "former_seal", ByKey(legacyHashesOwner), "case_number"),
-		s.EncryptedColumn("草稿和代拟稿", "drafts", "title", ByTwoKeys(draftOwner), "user_id", "id"),
-		s.EncryptedColumn("草稿和代拟稿", "drafts", "form", ByTwoKeys(draftOwner), "user_id", "id"),
-		s.EncryptedColumn("草稿和代拟稿", "preparations", "body", ByKey(preparationOwner), "id"),
+		s.EncryptedColumn("草稿和代拟稿", "drafts", "title", ByTwoKeys(draftAssociatedData), "user_id", "id"),
+		s.EncryptedColumn("草稿和代拟稿", "drafts", "form", ByTwoKeys(draftAssociatedData), "user_id", "id"),
+		s.EncryptedColumn("草稿和代拟稿", "preparations", "body", ByKey(preparationAssociatedData), "id"),
 		s.EncryptedColumn("投诉建议", "feedback", "body", ByKey(feedbackOwner), "id"),
 		s.EncryptedColumn("投诉建议", "feedback", "answer", ByKey(feedbackAnswerOwner), "id"),
 		s.EncryptedColumn("外部系统的地址和密钥", "connections", "endpoint", ByKey(connectionOwner), "id"),

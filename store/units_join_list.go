@@ -104,5 +104,5 @@ func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.Lis
 		n = max(n, int64(after.N)+1) // importList advances the counter
 	}
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
-	return record.ListVersion{District: o.To, Version: listVersion(year, int(n)), Why: why, By: by.By.Name, Published: now}, err
+	return record.ListVersion{District: o.To, Version: formatListVersion(year, int(n)), Why: why, By: by.By.Name, Published: now}, err
 }

@@ -78,7 +78,7 @@ func (v *recount) checkCheckpoints() {
 		if p.size <= last.size || p.at.Before(last.at) {
 			v.fail(pointGrowth, "%s签到第 %d 条（%s），前一个签到第 %d 条", name, p.size, formatTime(p.at), last.size)
 		} else {
-			v.checkPace(max(last.size, 0), p, name)
+			v.warnIfSignedLate(max(last.size, 0), p, name)
 		}
 		all, last = append(all, namedCheckpoint{p, pointRoot, name}), p
 	}
@@ -114,7 +114,7 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 }
 
 // warnIfSignedLate warns if the leaf at index from, the first that checkpoint p newly covers, waited over maxCheckpointDelay.
-func (v *recount) checkPace(from int64, p checkpoint, name string) {
+func (v *recount) warnIfSignedLate(from int64, p checkpoint, name string) {
 	if from >= int64(len(v.times)) || from >= p.size {
 		return
 	}

@@ -50,7 +50,7 @@ func (c admissionCase) watchLastDay() {
 			side.endUnexecuted()
 			return
 		}
-		c.beginIfReady()
+		c.wakeMainLaneIfReady()
 		if c.matter.End.IsZero() {
 			return
 		}
@@ -108,7 +108,7 @@ func (c admissionCase) awaitLanes(done func() bool) {
 }
 
 // wakeMainLaneIfReady lets startHandovers return once all handovers have ended or, with separateStarts, one is confirmed.
-func (c admissionCase) beginIfReady() {
+func (c admissionCase) wakeMainLaneIfReady() {
 	if run := c.run; run.waitingLane != nil && (run.handoverLanes == 0 || run.separateStarts && run.accepted) {
 		c.markBusy(run.waitingLane)
 		run.waitingLane = nil
@@ -129,7 +129,7 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 		k.runHandover(h)
 		k.flush(ctx)
 		c.run.handoverLanes--
-		c.beginIfReady()
+		c.wakeMainLaneIfReady()
 		c.markIdle(side)
 		c.updateSearchIndex(ctx)
 	})
@@ -164,7 +164,7 @@ func (c admissionCase) runHandover(h *resumableRound) {
 		return
 	}
 	c.run.accepted = true
-	c.beginIfReady()
+	c.wakeMainLaneIfReady()
 	c.joinPeriod(h.unit)
 }
 

@@ -28,7 +28,7 @@ func (d *driver) acceptRequests(ctx workflow.Context) error {
 // validateRequest validates a command that can be applied at once, so that a refusal leaves no trace in the history. It returns
 // nil for a command that must queue, which takeRequest validates later.
 func (d *driver) validateRequest(cmd procedure.Command) error {
-	if len(d.requests) > 0 || !d.isReady() || d.nextRun != nil {
+	if len(d.requests) > 0 || !d.isReadyForCommand() || d.nextRun != nil {
 		return nil
 	}
 	return d.kase.validateUpdate(cmd)
@@ -50,12 +50,12 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 }
 
 // isReadyForCommand reports whether the case is idle and no command is being applied.
-func (d *driver) isReady() bool { return !d.acting && d.kase.isIdle() }
+func (d *driver) isReadyForCommand() bool { return !d.acting && d.kase.isIdle() }
 
 // takeRequest takes the next queued command if the case is ready for one, and reports whether it did. It refuses an invalid
 // command, repeats the receipt of a known one, and applies any other.
 func (d *driver) takeRequest(ctx workflow.Context) bool {
-	if len(d.requests) == 0 || d.requests[0].taken || !d.isReady() {
+	if len(d.requests) == 0 || d.requests[0].taken || !d.isReadyForCommand() {
 		return false
 	}
 	r := d.requests[0]

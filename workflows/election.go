@@ -57,7 +57,7 @@ func (c electionCase) holdElection() (elected procedure.Counted) {
 		c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
 		c.markRollIfOutdated()
 		c.renewRoll()
-		c.replaceRetired()
+		c.renominateAfterWithdrawals()
 	}
 	return elected
 }
@@ -168,7 +168,7 @@ func (c electionCase) nominate() {
 			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"))
 		}
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
-		fit = !c.takeLacking() && answer == procedure.Agree
+		fit = !c.takeTooFewCandidates() && answer == procedure.Agree
 	}
 	c.postNotices(election.Vetting.Name, procedure.Agree)
 	c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
@@ -226,7 +226,7 @@ func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
 		answer := c.Decide(election.Revetting, c.aboutNominees())
-		again = c.takeLacking() || answer == election.Replace
+		again = c.takeTooFewCandidates() || answer == election.Replace
 	}
 	c.postNotices(election.Revetting.Name, procedure.Agree)
 }
@@ -286,7 +286,7 @@ func (c electionCase) runBallots(n int) (procedure.Counted, int) {
 			return t, n + 1
 		case t.Next == rules.NextAnew:
 			kind = count.Again
-			c.replaceRetired()
+			c.renominateAfterWithdrawals()
 		case t.Next == rules.NextRevote:
 			kind, tied = count.Tied, true
 		default:
@@ -328,7 +328,7 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	if !short {
 		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })
 	}
-	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)) == election.Nominate || c.takeLacking() {
+	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)) == election.Nominate || c.takeTooFewCandidates() {
 		c.renominate()
 	}
 	if c.isResultOutdated() {

@@ -87,7 +87,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 }
 
 // renominateAfterWithdrawals has further people nominated if withdrawals during a ballot have left too few candidates (art. 18).
-func (c electionCase) replaceRetired() {
+func (c electionCase) renominateAfterWithdrawals() {
 	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.isOver() {
 		c.renominate()
 	}
@@ -109,7 +109,7 @@ func (c electionCase) vetWriteIns() (voided bool) {
 
 // takeTooFewCandidates returns and clears the fact Lacking, which says that the last answer left too few candidates. An answer
 // without a form does not replace the facts, so the flag would otherwise stay set.
-func (c electionCase) takeLacking() (few bool) {
+func (c electionCase) takeTooFewCandidates() (few bool) {
 	few, c.matter.Lacking = c.matter.Lacking, false
 	return few
 }

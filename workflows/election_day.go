@@ -87,7 +87,7 @@ func (c electionCase) publishArrangements() {
 	for again := true; again && !c.isOver(); {
 		c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
 		moved := c.watchDayMoves()
-		if c.matter.Mode != rules.ResidentReps && c.listProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
+		if c.matter.Mode != rules.ResidentReps && c.askForProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
 			c.postNotices(election.Proxies.Name, procedure.Submit)
 		}
 		again = moved()
@@ -96,7 +96,7 @@ func (c electionCase) publishArrangements() {
 }
 
 // askForProxies asks for the list of proxy voters until moved is true. If there are none, the task also ends on election day.
-func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
+func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.usesNewPath("proxies end at the poll") {
 		return c.decideByPlan(election.Proxies, Until(moved))
 	}

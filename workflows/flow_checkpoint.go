@@ -65,7 +65,7 @@ type savedFlowRound struct {
 // then saves a checkpoint and continues the case in a new run.
 func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 	c.Case = Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-	for workflow.Await(ctx, func() bool { return (c.isHistoryLong() || c.outgrowsSearch()) && c.canSave() }) == nil {
+	for workflow.Await(ctx, func() bool { return (c.isHistoryLong() || c.hasTooManyLanesToRecover()) && c.canSave() }) == nil {
 		if c.journal() == nil && !c.prepareUnjournalledEnd() {
 			continue
 		}
@@ -82,7 +82,7 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 const maxSearchableWalks = 8
 
 // hasTooManyLanesToRecover reports whether a case without a journal has too many lanes to be rebuilt from its event log.
-func (c flowCase) outgrowsSearch() bool {
+func (c flowCase) hasTooManyLanesToRecover() bool {
 	return len(c.frames.active) > maxSearchableWalks && !c.player.isPlaying() && c.ctx.Value(earlierRunKey{}) != nil
 }
 

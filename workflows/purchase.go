@@ -25,7 +25,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
-	c.publishCorrections()
+	c.registerCorrectionNotices()
 	c.receiveFamily() // 质疑 and 投诉 are cases of their own
 
 	switch {
@@ -44,7 +44,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	for !c.isOver() && !c.runTender() {
 		c.postNotice(purchase.NoticeVoid)
-		if c.askAfterFailedRound() == procedure.Abandon {
+		if c.askAfterFailedTender() == procedure.Abandon {
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
 	}
@@ -140,7 +140,7 @@ func (c purchaseCase) runTender() bool {
 }
 
 // askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
-func (c purchaseCase) askAfterFailedRound() (answer procedure.Answer) {
+func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
 	if !due || !c.usesNewPath(depositsOfEveryRound) {
@@ -246,7 +246,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 		c.Demand(purchase.Awarded)
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
-	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signContract(period) }}
+	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signAndPerformContract(period) }}
 	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.usesNewPath(depositsOfEveryRound) {
 		c.depositHeld, c.depositsDue = false, false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })

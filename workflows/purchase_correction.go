@@ -6,7 +6,7 @@ import (
 )
 
 // registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
-func (c purchaseCase) publishCorrections() {
+func (c purchaseCase) registerCorrectionNotices() {
 	published := c.matter.Corrected
 	c.OnAmendment(purchase.Correction, func(k Case) {
 		if c.matter.Corrected > published {

@@ -11,7 +11,7 @@ import (
 
 // signAndPerformContract waits out the challenge or display period, has the contract signed, stops the signing clock period, and
 // calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
-func (c purchaseCase) signContract(period *clock) bool {
+func (c purchaseCase) signAndPerformContract(period *clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
 	} else {

@@ -58,7 +58,7 @@ func (p poster) post(ctx context.Context, k record.Connection, id, kind string, 
 	}
 	response, err := p.client.Do(r)
 	if err != nil {
-		return explainRequestError(err)
+		return toCallFailure(err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	return p.checkResponse(response)
@@ -79,7 +79,7 @@ func (p poster) newRequest(ctx context.Context, to record.Endpoint, id string, m
 	return r, nil
 }
 
-func explainRequestError(err error) error {
+func toCallFailure(err error) error {
 	if channel.IsInternalAddress(err) {
 		return &record.CallFailure{Reason: "接收地址属于内部网络，它的网段没有列入 GONGZHI_WEBHOOK_HOSTS"}
 	}

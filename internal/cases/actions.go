@@ -107,7 +107,7 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 	transferred, shared := m.privateFieldNotes(t)
 	return append(m.answerActions(t), m.reassignAction(t, procedure.ActTransfer, transferred), m.reassignAction(t, procedure.ActDelegate, shared),
 		m.reassignAction(t, procedure.ActAddBefore, shared), m.reassignAction(t, procedure.ActAddAfter, shared),
-		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.readAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
+		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.markReadAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
 }
 
 // removeOperatorActions returns the actions without those reserved to operators, unless the user is an operator.

@@ -13,7 +13,7 @@ func hasDisplayPeriod(n record.Notice) bool { return n.Until != "" }
 // CaseActions returns the actions on the case itself.
 func (m Loaded) CaseActions() []Action {
 	m = m.withSnapshot()
-	actions := []Action{m.withdrawAction(), m.terminateAction(), m.copyAction(), m.pauseAction(), m.resumeAction(), m.complainAction(), m.suspendAction(), m.continueAction(), m.republishAction()}
+	actions := []Action{m.withdrawAction(), m.terminateAction(), m.sendCopyAction(), m.pauseClockAction(), m.resumeClockAction(), m.complainAction(), m.suspendAction(), m.endSuspensionAction(), m.republishAction()}
 	return slices.Concat(actions, m.amendmentActions(), m.separateActions())
 }
 
@@ -31,7 +31,7 @@ func (m Loaded) suspendAction() Action {
 	return o
 }
 
-func (m Loaded) continueAction() Action {
+func (m Loaded) endSuspensionAction() Action {
 	return m.caseAction(procedure.ActContinue, Needs{Opinion: true}, "下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
 }
 
@@ -84,11 +84,11 @@ func (m Loaded) terminateAction() Action {
 	return o
 }
 
-func (m Loaded) copyAction() Action {
+func (m Loaded) sendCopyAction() Action {
 	return m.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入经过。")
 }
 
-func (m Loaded) pauseAction() Action {
+func (m Loaded) pauseClockAction() Action {
 	o := m.caseAction(procedure.ActPause, Needs{Opinion: true}, "下一步：期限停止计算，直到恢复。")
 	for _, g := range procedure.PauseGrounds() {
 		o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
@@ -96,7 +96,7 @@ func (m Loaded) pauseAction() Action {
 	return o
 }
 
-func (m Loaded) resumeAction() Action {
+func (m Loaded) resumeClockAction() Action {
 	return m.caseAction(procedure.ActResume, Needs{}, "下一步：期限从今天起接着计算。")
 }
 

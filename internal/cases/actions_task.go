@@ -97,6 +97,6 @@ func (m Loaded) otherTasksToUrge(t record.Task) (ids []string) {
 	return ids
 }
 
-func (m Loaded) readAction(t record.Task) Action {
+func (m Loaded) markReadAction(t record.Task) Action {
 	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.actorForTask(t))
 }

@@ -14,7 +14,7 @@ import (
 
 // PrepareResidentCorrection validates a resident's corrected form and returns an unstored command with the form, its facts and its
 // identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
-func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
+func (s *Service) PrepareResidentCorrection(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return record.Command{}, err

@@ -24,7 +24,7 @@ type sample struct {
 }
 
 // templateSamples returns a sample case for each template that the demo plays.
-func samples() []sample {
+func templateSamples() []sample {
 	type words = map[string]string
 	return []sample{
 		{"deliberation", "sq0101.tao", words{"matter": "小广场增设座椅", "proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。", "parties": "周边楼栋的居民、物业",
@@ -49,7 +49,7 @@ func samples() []sample {
 // Library plays the usual path of each of the ten templates that have a sample case, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	for _, s := range samples() {
+	for _, s := range templateSamples() {
 		w := p.newWalk(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
 		if err := runSteps(w.fileCase, w.playToEnd, p.verifyEventLog); err != nil {
@@ -289,7 +289,7 @@ func (a *agenda) planTemplateCases() {
 	weeks := map[string][]int{
 		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
 	}
-	for i, s := range samples() {
+	for i, s := range templateSamples() {
 		w := a.newStory().newWalk(s)
 		active, early := weeks[s.template]
 		if !early {

@@ -51,7 +51,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 	if err := p.advanceTo("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
-	err := runSteps(b.fileOverlongService, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.registerContract, b.playService, b.evaluateAndArchive)
+	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.registerContract, b.playService, b.evaluateAndArchive)
 	return errors.Join(append(p.mismatches, err)...)
 }
 
@@ -91,7 +91,7 @@ func (b *buyer) advanceToDueDay(stage, day string) error {
 }
 
 // expectOverlongServiceRefused tries to file a service of 37 months, and checks that it is refused.
-func (b *buyer) fileOverlongService() error {
+func (b *buyer) expectOverlongServiceRefused() error {
 	long := b.form
 	long.Steady, long.Until = true, mustParseDate("2029-12-31")
 	_, err := b.file(buyerLogin, purchase.Kind, long)
@@ -258,11 +258,11 @@ func (b *buyer) signContract() error {
 			return err
 		}
 	}
-	return b.fileLateComplaint()
+	return b.expectLateComplaintRefused()
 }
 
 // expectLateComplaintRefused advances to the day after the deadline for a 投诉, and checks that filing one is refused.
-func (b *buyer) fileLateComplaint() error {
+func (b *buyer) expectLateComplaintRefused() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ func TingyuRoll() []ballot.Line {
 		}
 		home.Buyer = key
 		home.Owners = []ballot.Owner{inventOwner(people[key])}
-		home.Contact = telephone(people[key])
+		home.Contact = inventTelephone(people[key])
 		home.Delivered = home.Code != "4-2-101"
 		switch home.Code {
 		case "1-1-102": // spouses, who chose one of them
@@ -50,7 +50,7 @@ func TingyuRoll() []ballot.Line {
 	for _, home := range generateHomes(1, 1, 5, 2)[:9] {
 		home.Code, home.Building = "5"+home.Code[1:], "5"
 		home.Owners = []ballot.Owner{{Name: "示例-听雨置业公司", ID: "91990101MA0000000X"}}
-		home.Buyer, home.Developer, home.Contact = "DEV", true, telephone(202)
+		home.Buyer, home.Developer, home.Contact = "DEV", true, inventTelephone(202)
 		lines = append(lines, home)
 	}
 	for i := range lines {
@@ -72,7 +72,7 @@ func HuaiyinHouseholds() []ballot.Line {
 	}
 	for i := range lines {
 		lines[i].Owners = []ballot.Owner{inventOwner(i)}
-		lines[i].Contact = telephone(i)
+		lines[i].Contact = inventTelephone(i)
 	}
 	return lines
 }
@@ -101,15 +101,15 @@ var surnames = []rune("赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤
 
 func inventOwner(i int) ballot.Owner {
 	return ballot.Owner{
-		Name: fmt.Sprintf("示例-%c%s", surnames[i%len(surnames)], numeral(i/len(surnames)+1)),
+		Name: fmt.Sprintf("示例-%c%s", surnames[i%len(surnames)], chineseNumeral(i/len(surnames)+1)),
 		ID:   fmt.Sprintf("990101********%04d", i+1),
 	}
 }
 
-func telephone(i int) string { return fmt.Sprintf("000-0000-%04d", i+1) }
+func inventTelephone(i int) string { return fmt.Sprintf("000-0000-%04d", i+1) }
 
 // chineseNumeral returns n, from 1 to 99, in Chinese numerals.
-func numeral(n int) string {
+func chineseNumeral(n int) string {
 	digit := []rune("〇一二三四五六七八九")
 	text := ""
 	if n >= 20 {

@@ -224,7 +224,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 			continue
 		}
 		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},
-			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: morningOf(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
+			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: nineOClockOn(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
 		if err != nil && !isConflict(err) {
 			return err
 		}
@@ -253,8 +253,8 @@ func seedLists(ctx context.Context, s Seeder) error {
 		}
 	}
 	versions := []record.ListVersion{
-		{District: District, Version: "2026.1", Why: "2026 年版清单", Published: morningOf(2026, time.January, 8), Items: first},
-		{District: District, Version: "2026.2", Base: "2026.1", Why: "疫苗接种通知：社区只通知，不登记", Published: morningOf(2026, time.March, 16), Items: items},
+		{District: District, Version: "2026.1", Why: "2026 年版清单", Published: nineOClockOn(2026, time.January, 8), Items: first},
+		{District: District, Version: "2026.2", Base: "2026.1", Why: "疫苗接种通知：社区只通知，不登记", Published: nineOClockOn(2026, time.March, 16), Items: items},
 	}
 	for _, v := range versions {
 		if err := s.ImportList(ctx, v); err != nil && !isConflict(err) {
@@ -264,6 +264,6 @@ func seedLists(ctx context.Context, s Seeder) error {
 	return nil
 }
 
-func morningOf(y int, m time.Month, d int) time.Time {
+func nineOClockOn(y int, m time.Month, d int) time.Time {
 	return time.Date(y, m, d, 9, 0, 0, 0, calendar.Zone)
 }

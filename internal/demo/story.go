@@ -17,7 +17,7 @@ import (
 var directors = []string{"sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou"}
 
 // expectProhibitedWorkRefused tries to file an admission of work on the prohibited list, and checks that it is refused.
-func (p *player) fileCounterExample() error {
+func (p *player) expectProhibitedWorkRefused() error {
 	if err := p.advanceTo("2026-09-07 09:05"); err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (p *player) fileCounterExample() error {
 	return nil
 }
 
-func (p *player) fileAdmission() (err error) {
+func (p *player) fileAndAcceptAdmission() (err error) {
 	if p.number, err = p.file("tjj.sun", admission.Kind, sampleform.Admission()); err != nil {
 		return fmt.Errorf("申请：%w", err)
 	}

@@ -31,7 +31,7 @@ func (s *incidentStory) makeChildFailed() error {
 	}
 	number := s.number
 	s.logf("%s 的表决发起不了：名称超过了表决的上限", number)
-	s.addIncident("child_failed", number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("child_failed", number, func(t *stagedIncident) error {
 		if err := s.applyRepair(t, map[string]any{"remedy": "urge", "reason": "请改短名称后重新申请"}); err != nil {
 			return err
 		}

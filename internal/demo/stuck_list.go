@@ -33,7 +33,7 @@ type incident struct {
 	Facts     map[string]string     `json:"facts"`
 }
 
-func (s *incidentStory) addIncident(kind, number string, mend func(*stagedIncident) error) {
+func (s *incidentStory) registerExpectedIncident(kind, number string, mend func(*stagedIncident) error) {
 	s.incidents = append(s.incidents, &stagedIncident{kind: kind, number: number, repair: mend})
 }
 

@@ -42,10 +42,10 @@ func (s *incidentStory) makeSlowIncidents() error {
 		return err
 	}
 	s.logf("%s 的清册公示少算三日（演示故障）", short.number)
-	s.addIncident("clock", short.number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("clock", short.number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "republish", "reason": "公示天数不足，重新公示", "notice": t.Facts["id"], "days": 15})
 	})
-	s.addIncident("silent", silent, func(t *stagedIncident) error {
+	s.registerExpectedIncident("silent", silent, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "resume", "reason": "专家意见已收到，登记在案"})
 	})
 	// Over ten working days of silence; where holidays lie between, the weeks of the vote were not enough.
@@ -84,7 +84,7 @@ func (s *incidentStory) loseVote(v *vote) error {
 		}
 	}
 	s.logf("%s 八户中三户投了反对票", v.number)
-	s.addIncident("lost", v.number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("lost", v.number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "terminate", "reason": "已不可能通过，方案修改后重新提议"})
 	})
 	return nil
@@ -102,7 +102,7 @@ func (s *incidentStory) makeOverdueTask() error {
 	if review.Due == nil {
 		return errors.New("形式审查没有期限")
 	}
-	s.addIncident("overdue", late, func(t *stagedIncident) error {
+	s.registerExpectedIncident("overdue", late, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "extend", "days": 3, "reason": "系统停机三日"})
 	})
 	if err := s.setClock(review.Due.Add(time.Minute)); err != nil {
@@ -140,7 +140,7 @@ func (s *incidentStory) makeUndelivered() error {
 		return err
 	}
 	s.logf("%s 抄送 %s，短信被拒收（演示故障）", number, personOf("wjj.wu").Name)
-	s.addIncident("undelivered", number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("undelivered", number, func(t *stagedIncident) error {
 		if err := s.setFault("delivery", number, false); err != nil {
 			return err
 		}
@@ -178,19 +178,19 @@ func (s *incidentStory) makeTechnicalIncidents() error {
 	}
 	s.logf("%s 被人用引擎自己的工具结束（演示故障）", ended)
 	s.toWithdraw = s.toWithdraw[:len(s.toWithdraw)-1] // the repair ends the case
-	s.addIncident("retrying", writes, func(t *stagedIncident) error {
+	s.registerExpectedIncident("retrying", writes, func(t *stagedIncident) error {
 		if err := s.setFault("record", writes, false); err != nil {
 			return err
 		}
 		return s.retryFailingStep(t, map[string]any{"remedy": "retry", "reason": "磁盘已恢复"})
 	})
-	s.addIncident("code", code, func(t *stagedIncident) error {
+	s.registerExpectedIncident("code", code, func(t *stagedIncident) error {
 		if err := s.setFault("code", code, false); err != nil {
 			return err
 		}
 		return s.retryFailingStep(t, map[string]any{"remedy": "rewind", "reason": "程序已修复"})
 	})
-	s.addIncident("disagree", ended, func(t *stagedIncident) error {
+	s.registerExpectedIncident("disagree", ended, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "reconcile", "reason": "按记录重建"})
 	})
 	return nil
@@ -234,7 +234,7 @@ func (s *incidentStory) makeUnmanned() error {
 		return err
 	}
 	s.logf("%s 等潮声社区的意见，社区主任的账号停用了", number)
-	s.addIncident("unmanned", number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("unmanned", number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "reassign", "reason": "主任离任", "target": map[string]any{"unit": "0201", "user": "sq0201.pei"}})
 	})
 	return nil
@@ -277,7 +277,7 @@ func (s *incidentStory) makeRepeatedReturns() error {
 	}
 	s.logf("%s 被退回三次", number)
 	s.toWithdraw = s.toWithdraw[:len(s.toWithdraw)-1] // the repair ends the case
-	s.addIncident("circling", number, func(t *stagedIncident) error {
+	s.registerExpectedIncident("circling", number, func(t *stagedIncident) error {
 		meeting := map[string]any{"unit": "XW-LXH", "user": "lxh.zhao"}
 		if err := s.applyRepair(t, map[string]any{"remedy": "copy", "reason": "请联席会议协调", "target": meeting}); err != nil {
 			return err
@@ -290,8 +290,8 @@ func (s *incidentStory) makeRepeatedReturns() error {
 
 // breakProgram stops the workers and breaks one detector, which does not affect the others, and prints the incident list.
 func (s *incidentStory) breakProgram() error {
-	s.addIncident("sweeping", "", func(t *stagedIncident) error { return s.setFault("detector", "", false) })
-	s.addIncident("no_worker", "", func(t *stagedIncident) error { return s.setFault("workers", "", false) })
+	s.registerExpectedIncident("sweeping", "", func(t *stagedIncident) error { return s.setFault("detector", "", false) })
+	s.registerExpectedIncident("no_worker", "", func(t *stagedIncident) error { return s.setFault("workers", "", false) })
 	for _, name := range []string{"detector", "workers"} {
 		if err := s.setFault(name, "", true); err != nil {
 			return err

@@ -36,7 +36,7 @@ func listing(t *testing.T, items string) *incidentStory {
 func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	nothing := listing(t, "")
-	nothing.addIncident("overdue", "1", nil)
+	nothing.registerExpectedIncident("overdue", "1", nil)
 	found, err := nothing.findIncident(nothing.incidents[0])
 	require.NoError(t, err)
 	require.False(t, found)
@@ -48,7 +48,7 @@ func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	require.Len(t, nothing.mismatches, 1)
 
 	one := listing(t, `{"id":"i","kind_title":"超期未办","sentence":{"text":"还没有办"}}`)
-	one.addIncident("overdue", "1", nil)
+	one.registerExpectedIncident("overdue", "1", nil)
 	found, err = one.findIncident(one.incidents[0])
 	require.NoError(t, err)
 	require.True(t, found)

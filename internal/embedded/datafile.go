@@ -69,7 +69,7 @@ type dataFile struct {
 func (d dataFile) path() string { return filepath.Join(d.dir, dataName) }
 
 // temporaryPath returns the path under which a new data file is built before it is renamed.
-func (d dataFile) freshPath() string { return filepath.Join(d.dir, freshName) }
+func (d dataFile) temporaryPath() string { return filepath.Join(d.dir, freshName) }
 
 // prepare creates or migrates the data file, if needed, so that it has this build's schema. It refuses a foreign file, and a newer
 // engine's schema. After an interruption the folder holds the whole old or new file, and the next call continues.
@@ -103,7 +103,7 @@ func (d dataFile) prepare(ctx context.Context) error {
 
 // removeLeftovers removes what an interrupted create or migrate left behind.
 func (d dataFile) removeLeftovers() error {
-	names := []string{d.freshPath(), d.freshPath() + "-journal", d.freshPath() + "-wal", d.freshPath() + "-shm"}
+	names := []string{d.temporaryPath(), d.temporaryPath() + "-journal", d.temporaryPath() + "-wal", d.temporaryPath() + "-shm"}
 	copies, err := filepath.Glob(filepath.Join(globQuote(d.dir), dataName+".*"+copySuffix))
 	if err != nil {
 		return newError(CodeStorage, err, "无法读取数据目录 %s", d.dir)
@@ -138,14 +138,14 @@ func (d dataFile) create(ctx context.Context) error {
 // fsync, because a partial file is discarded; publishFresh syncs it.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
-	file, err := os.OpenFile(d.freshPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
+	file, err := os.OpenFile(d.temporaryPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
 	if err != nil {
 		return err
 	}
 	if err := file.Close(); err != nil {
 		return err
 	}
-	db, err := openSQLite(d.freshPath(), "mode=rw", "journal_mode=off", "synchronous=off")
+	db, err := openSQLite(d.temporaryPath(), "mode=rw", "journal_mode=off", "synchronous=off")
 	if err != nil {
 		return err
 	}
@@ -176,10 +176,10 @@ func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (e
 
 // publishFresh fsyncs the temporary file and atomically renames it to the data file.
 func (d dataFile) publishFresh() error {
-	if err := syncPath(d.freshPath()); err != nil {
+	if err := syncPath(d.temporaryPath()); err != nil {
 		return err
 	}
-	if err := os.Rename(d.freshPath(), d.path()); err != nil {
+	if err := os.Rename(d.temporaryPath(), d.path()); err != nil {
 		return err
 	}
 	return syncPath(d.dir)

@@ -91,7 +91,7 @@ func requireMigrated(t *testing.T, d dataFile) {
 	require.Equal(t, "w1", query(t, d.path(), `SELECT workflow_id FROM executions_visibility WHERE rowid IN (
 		SELECT rowid FROM executions_visibility_fts_keyword_list
 		WHERE executions_visibility_fts_keyword_list MATCH 'KeywordList01:"乙"')`), "the search index")
-	require.NoFileExists(t, d.freshPath())
+	require.NoFileExists(t, d.temporaryPath())
 }
 
 func TestMigrationSurvivesACrashBetweenAnyTwoSteps(t *testing.T) {

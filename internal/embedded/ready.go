@@ -45,7 +45,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 		return newError(CodeNotReady, err, "无法连接引擎")
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
-	if err := watchHealth(ctx, conn); err != nil {
+	if err := waitUntilHealthy(ctx, conn); err != nil {
 		return newError(CodeNotReady, err, "引擎未能在限定时间内就绪")
 	}
 	for name, retention := range namespaces {
@@ -57,7 +57,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 }
 
 // waitUntilHealthy blocks until the frontend reports that it serves, which is later than its port opens.
-func watchHealth(ctx context.Context, conn *grpc.ClientConn) error {
+func waitUntilHealthy(ctx context.Context, conn *grpc.ClientConn) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream
 	stream, err := healthpb.NewHealthClient(conn).Watch(ctx,

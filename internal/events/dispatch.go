@@ -99,7 +99,7 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 		Claim: func(ctx context.Context, now, until time.Time) ([]attempt, error) {
 			return d.claim(ctx, sub, who, now, until)
 		},
-		History: attempt.history,
+		History: attempt.retryHistory,
 		Send:    retry.SendEach(func(ctx context.Context, a *attempt) error { return d.send(ctx, sub, a) }),
 		Settle: retry.SettleEach(func(ctx context.Context, a attempt, o retry.Outcome) error {
 			return d.Queue.SettlePush(ctx, a.push, a.outcome(o))

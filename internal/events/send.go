@@ -38,7 +38,7 @@ type attempt struct {
 	retryAfter string
 }
 
-func (a attempt) history() retry.History { return retry.History{Failures: a.push.Failures} }
+func (a attempt) retryHistory() retry.History { return retry.History{Failures: a.push.Failures} }
 
 // send posts a push. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
 func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attempt) error {

@@ -18,7 +18,7 @@ func FuzzJudge(f *testing.F) {
 	f.Add(503, "Mon, 21 Sep 2026 13:00:00 GMT", uint8(9))
 	f.Fuzz(func(t *testing.T, status int, header string, failures uint8) {
 		a := attempt{push: record.Push{Failures: int(failures)}, status: status, retryAfter: header}
-		o := a.outcome(retries.Judge(a.history(), checkStatus(status), noon))
+		o := a.outcome(retries.Judge(a.retryHistory(), checkStatus(status), noon))
 		require.Equal(t, status >= 200 && status < 300, o.State == record.PushDelivered)
 		require.False(t, o.Due.After(noon.Add(24*time.Hour)) || o.NotBefore.After(noon.Add(24*time.Hour)))
 		require.False(t, o.State == record.PushPending && o.Due.Before(noon))

@@ -19,7 +19,7 @@ var (
 // Parts splits a cell at unambiguous separators: ； 、 ， | \ and line breaks. Two adjacent separators give an empty
 // part; a trailing one is ignored.
 func Parts(cell string) []string {
-	cell = strings.TrimSpace(strings.Map(halfWidth, cell))
+	cell = strings.TrimSpace(strings.Map(toHalfWidthSeparator, cell))
 	if cell == "" {
 		return nil
 	}
@@ -32,11 +32,11 @@ func Parts(cell string) []string {
 
 // splitEntries splits a cell as Parts does, and also at slashes. It does not suit shares, where a slash is part of the fraction.
 func splitEntries(cell string) []string {
-	return Parts(strings.ReplaceAll(strings.Map(halfWidth, cell), "/", ";"))
+	return Parts(strings.ReplaceAll(strings.Map(toHalfWidthSeparator, cell), "/", ";"))
 }
 
 // toHalfWidthSeparator converts a full-width separator (；，｜＼／＆＋) to ASCII, and returns any other rune unchanged.
-func halfWidth(r rune) rune {
+func toHalfWidthSeparator(r rune) rune {
 	if strings.ContainsRune("；，｜＼／＆＋", r) {
 		return r - '！' + '!'
 	}
@@ -48,7 +48,7 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 	if !hasDigits(cell, oldPlaces) && hasDate(cell) {
 		return nil, dateNotNumber // a slash within a day parts no numbers
 	}
-	for _, part := range splitEntries(conjunction.ReplaceAllString(strings.Map(halfWidth, cell), ";")) {
+	for _, part := range splitEntries(conjunction.ReplaceAllString(strings.Map(toHalfWidthSeparator, cell), ";")) {
 		found, why := readSpacedNumbers(strings.Fields(part))
 		if why != "" {
 			return nil, why

@@ -163,7 +163,7 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 }
 
 // reportEndToObjectors returns the messages to the objectors of a case that closes. The applicant gets the message Closed.
-func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
+func (s CaseState) reportEndToObjectors(e procedure.Event) ([]Message, error) {
 	var p procedure.Closed
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return nil, err

@@ -39,7 +39,7 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CasePhased:
 		return s.reportExecution(e)
 	case procedure.CaseClosed:
-		objectors, err := s.reportEnd(e)
+		objectors, err := s.reportEndToObjectors(e)
 		if err != nil {
 			return nil, err
 		}

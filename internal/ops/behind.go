@@ -113,7 +113,7 @@ const causeEngineOnly = "*engine"
 
 // extractEngineOnly deletes from doubts (suspected case numbers, with their last change) the cases that the store lacks, and returns a
 // finding for each that still differs. listed counts earlier findings; beyond maxDiffering in all, one finding counts the rest.
-func (d Differing) findEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
+func (d Differing) extractEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
 	numbers := sortedKeys(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)
 	if err != nil {

@@ -95,7 +95,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		delete(doubts, f.Cause)
 	}
 	maps.DeleteFunc(doubts, func(_ string, changed time.Time) bool { return now.Sub(changed) < settleTime })
-	lost, err := d.findEngineOnly(ctx, doubts, len(found))
+	lost, err := d.extractEngineOnly(ctx, doubts, len(found))
 	if err != nil {
 		return nil, err
 	}

@@ -33,14 +33,14 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	var found []Finding
 	for _, item := range items {
 		if item.Obstacle == "" {
-			found = append(found, describeSilence(item, since(calendar.DateOf(item.Since)), now))
+			found = append(found, newSilenceFinding(item, since(calendar.DateOf(item.Since)), now))
 		}
 	}
 	return found, nil
 }
 
 // newSilenceFinding returns the finding for an item that is past its expected day. days counts the working days since it began.
-func describeSilence(item awaited.Item, days int, now time.Time) Finding {
+func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 	f := newFinding(item)
 	f.Since = item.Since
 	lasted := fmt.Sprintf("已 %d 个工作日", days)

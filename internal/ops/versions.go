@@ -15,7 +15,7 @@ func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	var idle []string
 	for version, seen := range v.Idle {
 		if PolledRecently(&seen, now) {
-			idle = append(idle, versionName(version))
+			idle = append(idle, quoteVersion(version))
 		}
 	}
 	if idle == nil {
@@ -23,7 +23,7 @@ func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	}
 	slices.Sort(idle)
 	return fmt.Sprintf("工作只交给%s的办理程序，正在运行的%s的领不到。请启动前者；要改用后者，用它执行 gongzhi-worker take-over。",
-		versionName(v.Current), strings.Join(idle, "、"))
+		quoteVersion(v.Current), strings.Join(idle, "、"))
 }
 
-func versionName(version string) string { return "「" + cmp.Or(version, "不带版本") + "」" }
+func quoteVersion(version string) string { return "「" + cmp.Or(version, "不带版本") + "」" }

@@ -30,7 +30,7 @@ func FindConnection(all []Connection, name string) (c Connection, found bool) {
 }
 
 // ErrConnectionChanged returns the refusal of a change to a connection that somebody else has changed meanwhile.
-func ErrConnectionMoved() *procedure.Error {
+func ErrConnectionChanged() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "connection.moved", "别人刚刚改过这个外部系统，您的没有保存。请刷新页面再看。")
 }
 

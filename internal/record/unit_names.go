@@ -64,7 +64,7 @@ func SignedBySuccessor(signed string, units []Unit) string {
 func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	var a procedure.Answered
 	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
-		if name := t[a.Holder.Unit].UpdateName(a.Holder.UnitName, e.At); name != a.Holder.UnitName {
+		if name := t[a.Holder.Unit].CorrectedName(a.Holder.UnitName, e.At); name != a.Holder.UnitName {
 			a.Holder.UnitName = name
 			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
 		}
@@ -73,7 +73,7 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 }
 
 // CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and otherwise recorded.
-func (u Unit) UpdateName(recorded string, at time.Time) string {
+func (u Unit) CorrectedName(recorded string, at time.Time) string {
 	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
 		return u.NameAt(at)
 	}

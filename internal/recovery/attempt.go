@@ -121,16 +121,16 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 // options lists the workflow's possible next inputs: first those that explain the next event, then instant ones, then those due.
 func (a *attempt) options(b workflows.Blocked) []option {
 	if a.matched == len(a.events) {
-		return a.lastOptions(b)
+		return a.optionsAfterLastEvent(b)
 	}
 	next := a.events[a.matched]
 	var records, calls, unlikely []option
-	opening := systemOptions(b.Calls, next)
+	opening := callSystemOptions(b.Calls, next)
 	for _, c := range a.sortByLikelihood(b.Calls) {
 		switch request, isPlan := planRequest(c); {
 		case activityName(c) == callSystemActivity:
 		case activityName(c) == "Record":
-			records = append(records, a.recordOption(c, b.Now))
+			records = append(records, a.recordActivityOption(c, b.Now))
 		case c.Activity == nil: // a signal, whose time its receiver goes by
 			calls = append(calls, a.callOption(c, b.Now))
 		case !isPlan || request.Stage == "":
@@ -165,7 +165,7 @@ func (a *attempt) options(b workflows.Blocked) []option {
 
 // optionsAfterLastEvent lists the moves that emit no event after the last recorded one (signals, expired timers with Watches),
 // and finally the option that ends the script. The other calls of an open case are left to the engine.
-func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
+func (a *attempt) optionsAfterLastEvent(b workflows.Blocked) (options []option) {
 	closed := a.events[a.matched-1].Type == procedure.CaseClosed
 	var silent []option
 	if !closed {
@@ -190,7 +190,7 @@ func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the next event's time.
-func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
+func (a *attempt) recordActivityOption(c *workflows.Call, now time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
 			now = next

@@ -13,7 +13,7 @@ const callSystemActivity = "CallSystem"
 
 // callSystemOptions returns the move that completes the latest CallSystem activity of the definition step that event next ends,
 // or nil if next is no CallEnded. Earlier calls of that step were cancelled.
-func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
+func callSystemOptions(calls []*workflows.Call, next procedure.Event) []option {
 	if next.Type != procedure.CallEnded {
 		return nil
 	}

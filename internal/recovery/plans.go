@@ -87,7 +87,7 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	if r.Stage != "" && len(rest) > 0 { // it follows StageEntered
 		rest = rest[1:]
 	}
-	if r.Reckon == nil || len(rest) == 0 || !computesDeadline(rest[0]) {
+	if r.Reckon == nil || len(rest) == 0 || !carriesDeadline(rest[0]) {
 		return nil
 	}
 	d := payload[procedure.Clocked](rest[0]).Deadline

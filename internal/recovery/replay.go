@@ -75,7 +75,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		end := s.events[len(s.events)-1]
 		out.filing, out.head, out.closed = s.filing, end.Seq, end.Type == procedure.CaseClosed
 		out.provisional = slices.ContainsFunc(s.events, func(e procedure.Event) bool {
-			return computesDeadline(e) && payload[procedure.Clocked](e).Deadline.Provisional
+			return carriesDeadline(e) && payload[procedure.Clocked](e).Deadline.Provisional
 		})
 	}
 	if err == nil {
@@ -128,19 +128,21 @@ func (out *replayResult) findScript(s *search) error {
 	e := s.events[min(best.matched, len(s.events)-1)]
 	out.noteMismatch(s, e, best.failure)
 	if s.exhausted {
-		out.why = errUnrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, eventTime(e))
+		out.why = errUnrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, formatEventTime(e))
 	}
 	return nil
 }
 
 // noteMismatch marks the case as unrecoverable at event e, and adds the signals that its events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
-	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
+	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, formatEventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
 	out.detail = detail
 }
 
-func eventTime(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
+func formatEventTime(e procedure.Event) string {
+	return e.At.In(calendar.Zone).Format("2006-01-02 15:04")
+}
 
 // encodeScript stores the encoded script, and marks the case as unrecoverable if the script is too large.
 func (out *replayResult) encodeScript(script workflows.Script) (err error) {

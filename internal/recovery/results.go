@@ -58,7 +58,7 @@ func (a *attempt) possibleResults(c *workflows.Call) []any {
 	case "NumberList":
 		return recordedListNumber(past)
 	case "FindItems":
-		return removedItems(past)
+		return recordedListItems(past)
 	}
 	past.Calendars = a.possibleCalendars()
 	return readOnce(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
@@ -98,7 +98,7 @@ func recordedListNumber(c record.PastCall) []any {
 }
 
 // recordedListItems returns the possible results of the activity FindItems: the next published list's changed items, or none.
-func removedItems(c record.PastCall) []any {
+func recordedListItems(c record.PastCall) []any {
 	var items []procedure.ListItem
 	if p := nextPublishedList(c); p != nil {
 		for _, change := range p.Changes {
@@ -111,11 +111,11 @@ func removedItems(c record.PastCall) []any {
 // possibleCalendars lists the calendars that may have been in force: those of the next and the previous recorded deadline, and today's.
 func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	var versions []string
-	if next := slices.IndexFunc(a.events[a.matched:], computesDeadline); next >= 0 {
+	if next := slices.IndexFunc(a.events[a.matched:], carriesDeadline); next >= 0 {
 		versions = append(versions, payload[procedure.Clocked](a.events[a.matched+next]).Deadline.CalendarVersion)
 	}
 	for _, e := range slices.Backward(a.events[:a.matched]) {
-		if computesDeadline(e) {
+		if carriesDeadline(e) {
 			versions = append(versions, payload[procedure.Clocked](e).Deadline.CalendarVersion)
 			break
 		}
@@ -135,6 +135,6 @@ func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	return list
 }
 
-func computesDeadline(e procedure.Event) bool {
+func carriesDeadline(e procedure.Event) bool {
 	return e.Type == procedure.ClockStarted || e.Type == procedure.ClockResumed || e.Type == procedure.ClockRedated
 }

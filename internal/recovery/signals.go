@@ -44,7 +44,7 @@ func (a *attempt) recordSentSignals(b workflows.Blocked) {
 }
 
 // signalCausing returns the name and the possible payloads of the signal that caused an event, or "" if no signal causes it.
-func shownSignal(e procedure.Event) (name string, payloads []any) {
+func signalCausing(e procedure.Event) (name string, payloads []any) {
 	switch e.Type {
 	case procedure.ChildOpened:
 		if child := payload[procedure.Child](e); isFiledAboutParent(child) {
@@ -91,7 +91,7 @@ const maxEarly = 100
 // The move is in now if that event is the next one, and otherwise in early.
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
-		name, payloads := shownSignal(a.events[i])
+		name, payloads := signalCausing(a.events[i])
 		if name == "" || a.sentShownSignals[i] {
 			continue
 		}
@@ -99,7 +99,7 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 			a.sentShownSignals[i] = true
 			m := a.signalMove(name, payloads[a.pick(key+" payload", len(payloads), false)], a.events[a.matched].At)
 			if i+1 < len(a.events) && name != procedure.CalendarSignal {
-				following, _ := shownSignal(a.events[i+1])
+				following, _ := signalCausing(a.events[i+1])
 				m.More = following == name && a.events[i+1].At.Equal(a.events[i].At)
 			}
 			return m, true

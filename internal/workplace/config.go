@@ -86,9 +86,9 @@ func (c Config) withDefaults() (Config, error) {
 	calls, err := strconv.Atoi(cmp.Or(c.MonthlyCalls, "0"))
 	require(err == nil && calls >= 0, "MONTHLY_CALLS", "须为整数，0 是不限")
 	require(c.UserPath == "" || strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# "), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
-	require(isBaseURL(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
-	require(isBaseURL(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
-	require(isBaseURL(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
+	require(isEmptyOrBaseURL(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
+	require(isEmptyOrBaseURL(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
+	require(isEmptyOrBaseURL(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
 
 	c.API, c.OldAPI = strings.TrimRight(c.API, "/"), strings.TrimRight(c.OldAPI, "/")
 	if c.vendor() == DingTalk {
@@ -104,7 +104,7 @@ func (c Config) withDefaults() (Config, error) {
 	return c, errors.Join(errs...)
 }
 
-func isBaseURL(address string) bool {
+func isEmptyOrBaseURL(address string) bool {
 	u, err := url.Parse(address)
 	return address == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil && !strings.ContainsAny(address, "?#")
 }

@@ -71,7 +71,7 @@ func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) er
 	case err != nil || status/100 == 2:
 		return err
 	case said.Code == "":
-		return d.errUnreadable(status)
+		return d.errBadResponse(status)
 	}
 	for _, f := range dingTalkFamilies {
 		if strings.Contains(said.Code, f.part) {

@@ -26,7 +26,7 @@ func hasVendorMessage(err error, words string) bool {
 func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 	m, err := d.readActiveMember(ctx, account)
 	if err == nil && m.UnionID == "" {
-		err = d.errUnreadable(http.StatusOK)
+		err = d.errBadResponse(http.StatusOK)
 	}
 	return m.UnionID, err
 }
@@ -44,7 +44,7 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	case hasVendorMessage(err, "task exist"):
 		return d.FindTodo(ctx, t)
 	case err == nil && got.ID == "":
-		return "", d.errUnreadable(http.StatusOK)
+		return "", d.errBadResponse(http.StatusOK)
 	}
 	return got.ID, err
 }

@@ -66,7 +66,7 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 		return "", err
 	}
 	if token == "" {
-		return "", t.errUnreadable(http.StatusOK)
+		return "", t.errBadResponse(http.StatusOK)
 	}
 	t.token, t.until = token, t.now().Add(time.Duration(seconds)*time.Second-tokenMargin)
 	return token, nil
@@ -139,11 +139,11 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	}
 	status = answer.StatusCode
 	if status/100 != 2 && status/100 != 4 {
-		return status, t.errUnreadable(status)
+		return status, t.errBadResponse(status)
 	}
 	for _, v := range answers {
 		if v != nil && json.Unmarshal(text, v) != nil {
-			return status, t.errUnreadable(status)
+			return status, t.errBadResponse(status)
 		}
 	}
 	return status, nil
@@ -163,7 +163,7 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 	case said.Code != nil && *said.Code != 0:
 		return t.vendor.explainCode(meanings, fmt.Sprint(*said.Code), said.Words)
 	case err == nil && (status != http.StatusOK || said.Code == nil):
-		return t.errUnreadable(status)
+		return t.errBadResponse(status)
 	}
 	return err
 }
@@ -178,7 +178,7 @@ func (t *transport) errNoMember() *Error {
 	return &Error{Class: NoMember, Reason: t.vendor.Title() + noMember.reason}
 }
 
-func (t *transport) errUnreadable(status int) *Error {
+func (t *transport) errBadResponse(status int) *Error {
 	if status >= 500 {
 		return &Error{Reason: fmt.Sprintf("%s的服务器出错（HTTP %d）", t.vendor.Title(), status)}
 	}

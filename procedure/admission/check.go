@@ -40,7 +40,7 @@ type Earlier struct {
 // Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
 func Check(f Form, c Context) []procedure.Finding {
 	var k checker
-	k.checkTexts(f)
+	k.checkTextFields(f)
 	k.checkDates(f, c)
 	k.suggestEarliestStart(f, c)
 	k.checkMoney(f)
@@ -55,7 +55,7 @@ func Check(f Form, c Context) []procedure.Finding {
 
 type checker struct{ procedure.Findings }
 
-func (k *checker) checkTexts(f Form) {
+func (k *checker) checkTextFields(f Form) {
 	for _, t := range []struct {
 		field, label, text string
 		limit              int

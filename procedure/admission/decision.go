@@ -87,7 +87,7 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 		return procedure.Check{}, err
 	}
 	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
-	findings := slices.Concat(withMissingFunds(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
+	findings := slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
 	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
 }
 

@@ -53,7 +53,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Earlier, err = i.loadEarlierCases(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: withMissingFunds(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
+	check := procedure.Check{Findings: withMissingFundsWarning(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
 		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived}
 	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
@@ -82,7 +82,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 }
 
 // withMissingFundsWarning adds a warning to found if the JSON form raw omits the funds, which would parse as a lawful 0.
-func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding {
+func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.Finding {
 	var given struct{ Fen *int64 }
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
 		return found

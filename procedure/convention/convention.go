@@ -73,7 +73,7 @@ var (
 		}}
 	Report = procedure.Stage{Name: "report", Title: "报送备案", Segment: "备案", Does: "把通过的公约报送街道备案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为本平台设定的 10 日", Tag: "D"},
-		Seat:  committee, Within: days(ReportPeriod), RemindDays: 3, EscalateTo: street,
+		Seat:  committee, Within: daySpan(ReportPeriod), RemindDays: 3, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已报送街道", Said: "已报送", Effect: procedure.Forward, Attachment: true, Then: []string{"filing"}},
 		}}
@@ -90,7 +90,9 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward}}}
 )
 
-func days(figure string) *procedure.Span { return &procedure.Span{Figure: figure, Unit: calendar.Day} }
+func daySpan(figure string) *procedure.Span {
+	return &procedure.Span{Figure: figure, Unit: calendar.Day}
+}
 
 // The legal bases of the display periods.
 var (

@@ -30,7 +30,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 }
 
 // previewNotices returns the notice that an answer to a stage would publish, or nil. It publishes nothing.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := f.noticeForAnswer(stage, answer)
 	if what == "" {
 		return nil

@@ -67,7 +67,7 @@ func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 }
 
 // checkNotStaffOrProxy blocks a new candidate who is election staff or votes as somebody's proxy. remedy ends the message.
-func (k *checker) checkNoDuty(p Person, remedy string) {
+func (k *checker) checkNotStaffOrProxy(p Person, remedy string) {
 	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
 		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
 	}
@@ -92,7 +92,7 @@ func (k *checker) checkRenomination(h *history) {
 		switch {
 		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
-			k.checkNoDuty(p, "请提名别的人")
+			k.checkNotStaffOrProxy(p, "请提名别的人")
 		default:
 			k.checkUnchanged(p, h.standing[at], "这里只能增加人选")
 		}

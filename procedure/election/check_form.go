@@ -39,7 +39,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 	return k.Findings
 }
 
-func (k *checker) checkFiling() {
+func (k *checker) checkFilingFields() {
 	if k.form.Community == "" {
 		k.Block("form.required", "community", "请选择社区")
 	}
@@ -140,7 +140,7 @@ func (k *checker) checkNominees(people []Person) {
 	}
 }
 
-func (k *checker) checkCandidates() {
+func (k *checker) checkFinalListAndVoterCount() {
 	k.checkVoterCount()
 	k.checkContests(exactly)
 }
@@ -274,7 +274,7 @@ func (k *checker) checkNextBallotDay() {
 	k.checkNextHours()
 }
 
-func (k *checker) checkNewDay() {
+func (k *checker) checkElectionDayInFuture() {
 	if !k.form.Day.After(k.today) {
 		k.Block("election.day", "day", "新的选举日须晚于今天")
 	}

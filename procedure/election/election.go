@@ -36,11 +36,11 @@ const (
 // Replace is the answer with which the street sends a list of people back to have some of them replaced.
 const Replace procedure.Answer = "replace"
 
-func submitOptions(label string) []procedure.Option {
+func singleSubmitOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
-func publishOptions(label string) []procedure.Option {
+func singlePublishOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
 }
 
@@ -60,24 +60,24 @@ func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Te
 // The stages, in the order in which people go through them.
 var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: publishOptions("公布会议通知")}
+		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: singlePublishOption("公布会议通知")}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"organisers", "reserves", "meetings"}},
-		Options: submitOptions("公布选举委员会名单")}
+		Options: singleSubmitOption("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
-		Options: submitOptions("办法已通过，公布选民登记公告")}
+		Options: singleSubmitOption("办法已通过，公布选民登记公告")}
 
 	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"voters", "representatives", "women"}},
-		Options: submitOptions("公布选民名单")}
+		Options: singleSubmitOption("公布选民名单")}
 	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
@@ -90,7 +90,7 @@ var (
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
 		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"reinstated"}},
-		Options: submitOptions("提交资格审查")}
+		Options: singleSubmitOption("提交资格审查")}
 	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
@@ -104,23 +104,23 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
 			Writes: []string{"people"}, FormOptional: true}, RecusalRule: candidatesRecuse,
 		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street,
-		Options: submitOptions("登记预选结果")}
+		Options: singleSubmitOption("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: undatedPlanned,
 		Editing: procedure.Editing{Corrects: true,
 			Writes: []string{"people", "withdrawn", "deceased", "voters", "roll_note", "representatives", "women"}},
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
-		Options: withNominateOption(submitOptions("公布正式候选人"), "补充提名")}
+		Options: withNominateOption(singleSubmitOption("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
 		Seat:        organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"hours", "stations", "staff"}},
-		Options: submitOptions("公布投票时间和地点")}
+		Options: singleSubmitOption("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: submitOptions("公布委托投票名单")}
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
@@ -140,10 +140,10 @@ var (
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
-		Options: withNominateOption(submitOptions("公布再次投票的日期"), "候选人不够，先补充提名")}
+		Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
-		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: submitOptions("公布新的选举日")}
+		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
@@ -162,11 +162,11 @@ var (
 		}}
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "主持新老居民委员会移交工作和选举档案", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submitOptions("已移交，移交清单随附")}
+		Basis:       legalBasis(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: singleSubmitOption("已移交，移交清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"supervisors"}},
-		Options: submitOptions("公布名单")}
+		Options: singleSubmitOption("公布名单")}
 )
 
 // Procedure returns the procedure's definition for the catalogue.

@@ -275,7 +275,7 @@ type Facts struct {
 	DualVoidsAll     bool `json:"dual_voids_all,omitempty"`
 }
 
-func (f Form) title(community string) string {
+func (f Form) caseTitle(community string) string {
 	again := ""
 	if f.Repeats != "" {
 		again = "（重新选举）"

@@ -102,7 +102,7 @@ func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.
 	}
 	switch k.decision.Measure {
 	case electing.Suspend:
-		k.checkSuspension()
+		k.requireSealDescription()
 	case electing.Resume:
 		k.checkResumption()
 	case electing.Repoll:
@@ -165,7 +165,7 @@ func (k *incidentChecker) selectBoxes() bool {
 	return len(k.Findings) == 0
 }
 
-func (k *incidentChecker) checkSuspension() {
+func (k *incidentChecker) requireSealDescription() {
 	if strings.TrimSpace(k.Seal) == "" {
 		k.Block("form.required", "seal", "请写明封存情况：谁在场、已经发出多少选票、票箱存放在哪里")
 	}
@@ -284,12 +284,12 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	k.effect, err = r.IfVoided(ctx, number, k.boxes, takePart)
 	k.Warn(codeEffect, "boxes", "%s。这一点写在公告里", k.effect.Text())
 	k.Warn("election.void_turnout", "boxes", "%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
-		electing.DescribeVoidVoters(k.voidVoters(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
+		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
 	return err
 }
 
-// voidVoters returns how many people voted in the selected boxes, or 0 if that is unknown for one of them.
-func (k *incidentChecker) voidVoters() (sum int64) {
+// countVotersInBoxes returns how many people voted in the selected boxes, or 0 if that is unknown for one of them.
+func (k *incidentChecker) countVotersInBoxes() (sum int64) {
 	for _, b := range k.boxes {
 		if b.Issued == 0 {
 			return 0

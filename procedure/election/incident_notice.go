@@ -76,7 +76,7 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		}
 		return "恢复投票公告", which + "解除封存，于" + when + "继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
 	case electing.VoidBox:
-		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.DescribeVoidVoters(k.voidVoters(), d.TakePart) + "。" + k.countDisclosure() + k.effect.Text() + "。"
+		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.DescribeVoidVoters(k.countVotersInBoxes(), d.TakePart) + "。" + k.countDisclosure() + k.effect.Text() + "。"
 	case electing.Repoll:
 		who := "只有原来在该站领过票的选民参加，其他选民不再投票。"
 		if d.Open {

@@ -211,7 +211,7 @@ func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	} else if what == NoticeReprinted {
 		next = "投票照常进行，使用更改后的选票。"
 	}
-	return blocks.Join(f.departureRows(s.changes), f.otherChangeRows(s.changes), contestRows(contests), blocks.Text(f.namesakeNote(), next))
+	return blocks.Join(f.departureRows(s.changes), f.restoredAndLeftRows(s.changes), contestRows(contests), blocks.Text(f.namesakeNote(), next))
 }
 
 // contestsBeforeWithdrawals returns the contests of the next ballot without the withdrawals that f adds.

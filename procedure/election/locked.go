@@ -21,7 +21,7 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	if open := canRestoreAt(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || canRestoreAt(stage)) {
 		locked = append(locked, "reinstated")
 	}
-	if stage == Arrange.Name && (h.last == nil || len(h.last.listRunners(h.withdrawn)) == 0) {
+	if stage == Arrange.Name && (h.last == nil || len(h.last.listRunnersUp(h.withdrawn)) == 0) {
 		locked = append(locked, "runners")
 	}
 	return locked, nil

@@ -71,7 +71,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeNewDay:
 		return blocks.Join(s.moveReason(), f.openSeatsBody(s.last))
 	case NoticeRenominated:
-		return blocks.Join(f.otherChangeRows(s.changes), f.nextBallotRows(n.What, s.last))
+		return blocks.Join(f.restoredAndLeftRows(s.changes), f.nextBallotRows(n.What, s.last))
 	case NoticeAgain:
 		return f.furtherBallotBody(s)
 	case NoticeStoodDown, NoticeReprinted:

@@ -22,7 +22,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	}
 	// These stages publish or change the day or the candidates of a ballot.
 	listing := []string{Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name, NewDay.Name}
-	r = electing.Record{Community: f.Community, Subject: f.title(""), Figures: s.Pinned.Figures, Quota: f.quotaNote(), Day: f.Day,
+	r = electing.Record{Community: f.Community, Subject: f.caseTitle(""), Figures: s.Pinned.Figures, Quota: f.quotaNote(), Day: f.Day,
 		Hours: f.Hours, Places: PlacesOf(f.Stations), Counts: s.Confirmed(listing...),
 		Counting: s.IsAnyUnfinished(Count.Name, Witnessing.Name),
 		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},

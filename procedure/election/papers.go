@@ -57,7 +57,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
 		"主任": formatNumber(f.Chairs), "副主任": formatNumber(f.Vices), "委员": formatNumber(f.Members), "选民": formatNumber(f.Voters),
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
-		"代表人数": describeDelegates(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
+		"代表人数": formatHeadcountWithWomen(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
 	}
 	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
 	if f.OvermarkVoidsAll {
@@ -72,7 +72,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 
 func formatNumber(n int64) string { return strconv.FormatInt(n, 10) }
 
-func describeDelegates(n int, women int64) string {
+func formatHeadcountWithWomen(n int, women int64) string {
 	if women == 0 {
 		return fmt.Sprintf("%d 人", n)
 	}

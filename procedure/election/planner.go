@@ -35,13 +35,13 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 
 func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }
 
-// rollFor returns the election day for which the roll was or will be published.
-func (k *planner) rollFor() calendar.Date { return cmp.Or(k.draft.RollFor, k.draft.Day) }
+// rollElectionDay returns the election day for which the roll was or will be published.
+func (k *planner) rollElectionDay() calendar.Date { return cmp.Or(k.draft.RollFor, k.draft.Day) }
 
 // rollValidUntil returns the last election day for which the published roll remains valid.
 func (k *planner) rollValidUntil() calendar.Date {
 	n, _ := k.figure("postponement")
-	return k.rollFor().AddDays(n)
+	return k.rollElectionDay().AddDays(n)
 }
 
 func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
@@ -89,7 +89,7 @@ func (k *planner) countBack(i int) calendar.Date {
 	s.Basis = basis
 	from := k.draft.Day
 	if i <= k.at[rollStep] { // what led to the published roll does not happen again
-		from = k.rollFor()
+		from = k.rollElectionDay()
 	}
 	if r.through != "" { // a window keeps its length
 		end, _ := k.figure(k.rows[k.at[r.through]].plan)

@@ -88,9 +88,9 @@ func (h *history) restoreHint() string {
 	return strings.Join(names, "、") + "已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
 }
 
-// otherChangeRows returns a notice's rows for the people whom the latest change of candidates has put back, and for those who
+// restoredAndLeftRows returns a notice's rows for the people whom the latest change of candidates has put back, and for those who
 // left during its further nomination.
-func (f Form) otherChangeRows(c candidateChanges) blocks.Body {
+func (f Form) restoredAndLeftRows(c candidateChanges) blocks.Body {
 	withdrew := except(c.leftMeanwhile, f.Died)
 	return blocks.Join(
 		blocks.NamesRow("退出", withdrew),

@@ -89,7 +89,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return facts, err
 	}
-	facts.Days, facts.Shifted = daysOf(plan), p.shifted
+	facts.Days, facts.Shifted = daysByStep(plan), p.shifted
 	facts.Incomplete = facts.Short && len(h.vetted) == 0
 	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
 	facts = h.addSelectionFacts(f, who.Stage, facts)
@@ -111,7 +111,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	return facts, nil
 }
 
-func daysOf(plan Plan) map[string]calendar.Date {
+func daysByStep(plan Plan) map[string]calendar.Date {
 	days := make(map[string]calendar.Date, len(plan.Steps))
 	for _, s := range plan.Steps {
 		days[s.Key] = s.Day

@@ -16,7 +16,7 @@ type Runner struct {
 }
 
 // listRunnersUp returns the runners-up by office and votes, each once, without the people named in left.
-func (c *tally) listRunners(left []string) (all []Runner) {
+func (c *tally) listRunnersUp(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {
 			if !hasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
@@ -34,7 +34,7 @@ func (k *checker) applyDeclines(h *history) {
 		return
 	}
 	left := slices.Concat(h.withdrawn, k.form.stillUnfit())
-	runners := h.last.listRunners(left)
+	runners := h.last.listRunnersUp(left)
 	if len(runners) > 0 {
 		k.propose("runners", runners)
 	}

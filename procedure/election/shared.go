@@ -23,7 +23,7 @@ func newIntake(r electing.Reads) intake { return intake{Shared{r, Parse, false}}
 // Hooks returns the functions with which the elections feature reads the form, state and rules of an election.
 func Hooks(r electing.Reads) electing.Hooks {
 	hooks := newIntake(r).Hooks()
-	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermRules
+	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermOfOfficeRules
 	return hooks
 }
 
@@ -38,7 +38,7 @@ func (i Shared) Intake() procedure.Intake {
 // Hooks returns the hooks that elections and by-elections have in common.
 func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
-		Elect: i.readElection, Hours: i.readHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
+		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
 	}
 }
@@ -62,7 +62,7 @@ func (i Shared) readElection(raw []byte, figures map[string]int64) (rules.Electi
 	return e, Stations(f.Stations), err
 }
 
-func (i Shared) readHours(raw []byte) (string, error) {
+func (i Shared) readPollingHours(raw []byte) (string, error) {
 	f, err := i.parse(raw)
 	return f.Hours, err
 }
@@ -83,7 +83,7 @@ func (i Shared) readProfiles(raw []byte) (map[string]electing.Profile, error) {
 	return all, err
 }
 
-func loadTermRules(r procedure.Rules) (electing.TermRules, error) {
+func loadTermOfOfficeRules(r procedure.Rules) (electing.TermRules, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {
 		return electing.TermRules{}, err

@@ -27,7 +27,7 @@ type stageRules struct {
 
 // rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages, see CheckIncident.
 var rulesByStage = map[string]stageRules{
-	"":             {alone: (*checker).checkFiling},
+	"":             {alone: (*checker).checkFilingFields},
 	Committee.Name: {alone: (*checker).checkCommittee},
 	Method.Name:    {alone: (*checker).checkMethod},
 	Roll.Name:      {alone: (*checker).checkVoterCount},
@@ -42,12 +42,12 @@ var rulesByStage = map[string]stageRules{
 	Preselection.Name: {
 		load:   (*checker).loadVoters,
 		derive: []historyStep{(*checker).fillPeople, (*checker).applyPreselection},
-		list:   "people", alone: (*checker).checkCandidates,
+		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
 		checks: []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 	},
 	Final.Name: {
 		derive: []historyStep{(*checker).recordLeavers},
-		list:   "people", alone: (*checker).checkCandidates,
+		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
 		checks: []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 	},
 	StandDown.Name: {
@@ -79,8 +79,8 @@ var rulesByStage = map[string]stageRules{
 		checks: []historyStep{(*checker).warnOfFewCandidates, (*checker).checkNewElectionLimit},
 	},
 	MoveNext.Name: {alone: (*checker).checkNextBallotDay, checks: []historyStep{(*checker).checkNewElectionLimit}},
-	NewDay.Name:   {alone: (*checker).checkNewDay, checks: []historyStep{(*checker).checkNewElectionLimit}, movesDay: true},
-	MoveDay.Name:  {alone: (*checker).checkNewDay, checks: []historyStep{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
+	NewDay.Name:   {alone: (*checker).checkElectionDayInFuture, checks: []historyStep{(*checker).checkNewElectionLimit}, movesDay: true},
+	MoveDay.Name:  {alone: (*checker).checkElectionDayInFuture, checks: []historyStep{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
 	Bar.Name:      {alone: (*checker).checkBarredNames, checks: []historyStep{(*checker).checkBarredWinners}, consult: (*checker).checkAnnulledSeats},
 	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyStep{(*checker).checkSupervisorsIndependent}},
 }

@@ -19,7 +19,7 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	Seat:    organisers, EscalateTo: street,
 	Editing:     procedure.Editing{Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
 	RecusalRule: candidatesRecuse,
-	Options:     submitOptions("公布候选人变动")}
+	Options:     singleSubmitOption("公布候选人变动")}
 
 // checkRemainingCandidates requires a leaver or a reinstatement, and checks the contests, allowing too few candidates.
 func (k *checker) checkRemainingCandidates() {
@@ -49,7 +49,7 @@ func (k *checker) checkWithdrawals(h *history) {
 	}
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
 		return h.last != nil && !hasName(h.withdrawn, name) && (slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) }) ||
-			slices.ContainsFunc(h.last.listRunners(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
+			slices.ContainsFunc(h.last.listRunnersUp(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
 	}
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
 		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.isAmong([]string{name}) })
@@ -98,7 +98,7 @@ func (k *checker) checkSuccessor(h *history, p Person, free bool) {
 		k.Block("election.successor", "people", "再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
 	default:
 		k.checkUnchanged(p, h.vetted[at], "这里不能更改")
-		k.checkNoDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
+		k.checkNotStaffOrProxy(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
 		if _, ranked := k.form.rankOf(p); !ranked {
 			k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
 		}

@@ -67,18 +67,18 @@ type takenStep struct {
 // Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and counting,
 // because it folds without the StageEntered events.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) error {
+func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	lastBallot := s.LastCount().Ballot
 	if err := s.State.Apply(m, payload); err != nil {
 		return err
 	}
 	switch p := payload.(type) {
 	case procedure.Started:
-		return s.applyFiling(p.Filing)
+		return s.readRepeatFromFiling(p.Filing)
 	case procedure.Answered:
 		return s.applyAnswer(procedure.TaskAnswer{Moment: m, Answered: p})
 	case procedure.Entered:
@@ -96,7 +96,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	return nil
 }
 
-func (s *State) applyFiling(filing procedure.Filing) error {
+func (s *State) readRepeatFromFiling(filing procedure.Filing) error {
 	if len(filing.Facts) == 0 {
 		return nil
 	}

@@ -25,7 +25,7 @@ func (c Call) sentFields() []string { return slices.Concat(c.Fields, c.Private) 
 func (d *Definition) Request(l Line) procedure.SystemCall {
 	r := procedure.SystemCall{Line: l.Name, Title: l.Call.Title, Connection: l.Call.Connection}
 	for _, name := range l.Call.sentFields() {
-		r.Fields = append(r.Fields, d.Field(name).registerColumn())
+		r.Fields = append(r.Fields, d.Field(name).toRegisterColumn())
 	}
 	for _, o := range d.Lines() {
 		if o.Ask != nil && o.Ask.System == r.Connection {
@@ -85,14 +85,14 @@ func (c *checker) checkConnectionName(name string) {
 // warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.
 func (c *checker) warnAboutCall(l Line) {
 	if len(l.Call.Private) > 0 {
-		c.warn("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
+		c.addWarning("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	if len(l.Call.Private) > 0 && c.d.isCorrectable() {
-		c.warn("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
+		c.addWarning("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	for _, name := range l.Call.sentFields() {
 		if f := c.d.Field(name); c.d.isLater(f.At, l.Name) {
-			c.warn("call.empty", "「%s」在后面的环节才填，发送时还是空的", f.Title)
+			c.addWarning("call.empty", "「%s」在后面的环节才填，发送时还是空的", f.Title)
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (d *Definition) UsesConnection(name string) bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.connectionName() == name })
 }
 
-func (d *Definition) usesSystems() bool {
+func (d *Definition) usesExternalSystems() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Call != nil || l.connectionName() != "" })
 }
 

@@ -61,7 +61,7 @@ func (c *checker) addFlaw(code, format string, args ...any) {
 	c.addAtLocation(&c.flaws, code, format, args...)
 }
 
-func (c *checker) warn(code, format string, args ...any) {
+func (c *checker) addWarning(code, format string, args ...any) {
 	c.addAtLocation(&c.warnings, code, format, args...)
 }
 

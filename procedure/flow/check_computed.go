@@ -154,19 +154,19 @@ func (c *checker) warnAboutComputed() {
 	for _, f := range c.d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		if c.d.canBlockStage(f) {
-			c.warn("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.displayName(f.At))
+			c.addWarning("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.displayName(f.At))
 		}
 		if c.d.mayRound(f) && slices.ContainsFunc(flattenTests(c.d.allTests()), func(t Test) bool {
 			return t.Of == f.Name && (t.MoreThan != nil || t.Share != nil && t.Share.Strict)
 		}) {
-			c.warn("computed.rounded", "它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
+			c.addWarning("computed.rounded", "它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
 		}
 		for _, l := range c.d.Order {
 			if l.Ask != nil && len(l.When) == 0 || !c.d.Public || !f.ForStaff() {
 				break
 			}
 			if l.Ask == nil && slices.Contains(namesIn(l.When...), f.Name) {
-				c.warn("computed.private", "还没有人办理就按它分路：填别人的身份证号提交，从结果就能看出那人申请过没有。请先让工作人员核对本人")
+				c.addWarning("computed.private", "还没有人办理就按它分路：填别人的身份证号提交，从结果就能看出那人申请过没有。请先让工作人员核对本人")
 			}
 		}
 	}

@@ -69,7 +69,7 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
 			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
-			c.warn("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
+			c.addWarning("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
 		}
 	}
 }
@@ -84,6 +84,6 @@ func (c *checker) checkQuorumIn(district District, s *Stage) {
 	case s.Quorum.Count > int64(most):
 		c.addFlaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数", c.d.describeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
-		c.warn("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职", least, c.d.postTitle(seat.Role), s.Quorum.Count)
+		c.addWarning("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职", least, c.d.postTitle(seat.Role), s.Quorum.Count)
 	}
 }

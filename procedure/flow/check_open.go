@@ -132,15 +132,15 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	case procedure.FieldYes:
 		fits = theirs.Type == "boolean"
 	case procedure.FieldUnit:
-		fits = theirs.Type == "string" && theirs.takesUnits(ours.Level)
+		fits = theirs.Type == "string" && theirs.selectsUnitsAt(ours.Level)
 	case procedure.FieldUnits:
-		fits, limit = theirs.Items != nil && theirs.Items.Type == "string" && theirs.takesUnits(ours.Level), theirs.MaxItems
+		fits, limit = theirs.Items != nil && theirs.Items.Type == "string" && theirs.selectsUnitsAt(ours.Level), theirs.MaxItems
 	}
 	switch {
 	case !fits:
 		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值", theirs.Title, c.d.displayName(ours.Name))
 	case limit != nil && ours.limit() > *limit && !(byPost && plain):
-		c.warn("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.displayName(ours.Name), theirs.Title)
+		c.addWarning("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.displayName(ours.Name), theirs.Title)
 	}
 }
 
@@ -152,12 +152,12 @@ var unitWidgets = map[string]procedure.Level{
 
 func (f childField) isUnit() bool { return unitWidgets[f.widget] != "" }
 
-func (f childField) takesUnits(level procedure.Level) bool { return unitWidgets[f.widget] == level }
+func (f childField) selectsUnitsAt(level procedure.Level) bool { return unitWidgets[f.widget] == level }
 
 // checkConstant adds a flaw if a field of the child case does not accept a constant.
 func (c *checker) checkConstant(value any, theirs childField) {
 	if !theirs.accepts(value) {
-		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, formatConstant(value))
+		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, formatAsJSON(value))
 	}
 }
 
@@ -184,7 +184,7 @@ func (f childField) accepts(value any) bool {
 	return false
 }
 
-func formatConstant(value any) string { return string(mustMarshal(value)) }
+func formatAsJSON(value any) string { return string(mustMarshal(value)) }
 
 // canBeEmptyAt reports whether some path reaches a line while a field is empty. An unticked checkbox is not empty.
 func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {

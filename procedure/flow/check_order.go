@@ -34,7 +34,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 			c.addFlaw("order.verb", "一步要做、也只能做一件事")
 			continue
 		}
-		c.checkVariables(l, in)
+		c.checkTextVariables(l, in)
 		c.checkLaneFields(l, in)
 		c.checkObjections(list, l, in)
 		switch {
@@ -48,7 +48,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 	}
 }
 
-func (c *checker) checkVariables(l Line, in listContext) {
+func (c *checker) checkTextVariables(l Line, in listContext) {
 	for _, text := range l.texts() {
 		for _, name := range variablesIn(text) {
 			c.checkVariable(name, in)

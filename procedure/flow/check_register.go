@@ -84,15 +84,15 @@ func (c *checker) warnAboutRegister(e Entry) {
 	row := c.d.Row(e).WithDefaults()
 	for i, column := range row.Columns {
 		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || i == 0 && column.NamesPerson()) {
-			c.warn("register.personal", "「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏", column.Title)
+			c.addWarning("register.personal", "「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏", column.Title)
 		}
 	}
 	money := findFirst(row.Columns, func(column procedure.Column) bool { return column.Type == procedure.FieldMoney })
 	switch name := row.Columns[0]; {
 	case row.Key == procedure.KeyName && name.NamesPerson():
-		c.warn("register.namesakes", "按「%s」合并，同名的两个人会成为一条。「怎样算一条」请选「%s」，或者按证件号码", name.Title, keyWords[procedure.KeyCase])
+		c.addWarning("register.namesakes", "按「%s」合并，同名的两个人会成为一条。「怎样算一条」请选「%s」，或者按证件号码", name.Title, keyWords[procedure.KeyCase])
 	case money != nil && row.Key != procedure.KeyCase && (e.Key != "" || row.Readers != procedure.ReadersDistrict):
-		c.warn("register.amount", "几件办件合为一条时，「%s」只显示最后一次的，不相加。每一笔都要列出的，「怎样算一条」请选「%s」", money.Title, keyWords[procedure.KeyCase])
+		c.addWarning("register.amount", "几件办件合为一条时，「%s」只显示最后一次的，不相加。每一笔都要列出的，「怎样算一条」请选「%s」", money.Title, keyWords[procedure.KeyCase])
 	}
 }
 

@@ -211,7 +211,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 		row.Readers = procedure.ReadersCase
 	}
 	for _, name := range e.Fields {
-		row.Columns = append(row.Columns, d.Field(name).registerColumn())
+		row.Columns = append(row.Columns, d.Field(name).toRegisterColumn())
 	}
 	return row
 }

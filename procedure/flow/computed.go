@@ -166,7 +166,7 @@ func age(born, on calendar.Date) int64 {
 }
 
 // toGap converts the period to a Gap of the same length, which can be added to a date without a calendar.
-func (p Period) gap() Gap { return Gap{N: p.N, Unit: p.Unit} }
+func (p Period) toGap() Gap { return Gap{N: p.N, Unit: p.Unit} }
 
 // matchingBand returns the index of the first band whose tests hold, or -1.
 func (c *Computed) matchingBand(values Values) int {

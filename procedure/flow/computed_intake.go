@@ -130,7 +130,7 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 	case c.Op == OpCases:
 		return r.countCases(ctx, f, form[f.Name])
 	case c.Op == OpAfter:
-		return computedValue{n: dayNumber(c.Period.gap().addTo(dayOf(of[0])))}, nil
+		return computedValue{n: dayNumber(c.Period.toGap().addTo(dayOf(of[0])))}, nil
 	case c.Op == OpAge:
 		born, card := r.values.Get(c.Of[0]).Born()
 		if !card {
@@ -205,7 +205,7 @@ func (d *Definition) selectCountedCases(f Field, values Values, own string, all 
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := c.SameYear && day.Year != filed.Year ||
-			c.Period != nil && !(filed.Before(c.Period.gap().addTo(day)) && day.Before(c.Period.gap().addTo(filed)))
+			c.Period != nil && !(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed)))
 		return other.Number == own || apart || !slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool { return d.hasSamePersonAndChoices(f, values, form, false) })
 	})
 }

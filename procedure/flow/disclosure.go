@@ -76,13 +76,13 @@ func (c *checker) warnOfDisclosures() {
 		if len(f.Only) > 0 {
 			readers = "能看它的环节却更多"
 		}
-		c.warn("private.derived", "它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
+		c.addWarning("private.derived", "它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
 			relation, QuoteTitles(x.Private), readers, c.d.describeOutlets(f))
 	}
 	c.at = Flaw{Message: "紧急事项和不让社区看到的条件"}
 	for _, name := range namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...) {
 		if f := c.d.Field(name); f != nil && len(f.Only) > 0 {
-			c.warn("private.derived", "用了保密的「%s」，从办件的标题和去向看得出它填了什么", f.Title)
+			c.addWarning("private.derived", "用了保密的「%s」，从办件的标题和去向看得出它填了什么", f.Title)
 		}
 	}
 }

@@ -134,7 +134,7 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 		case slots[v].isEmpty():
 			s = s.withRule(atLeastAfter(in[0], at(FiledOn), Gap{N: 1}))
 		case f.op() == OpAfter:
-			s.rules = slices.Concat(s.rules, exactlyAfter(v, in[0], f.Computed.Period.gap()))
+			s.rules = slices.Concat(s.rules, exactlyAfter(v, in[0], f.Computed.Period.toGap()))
 		case f.op() == OpAge:
 			s.formulas = append(s.formulas, formula{OpAge, v, []int{at(FiledOn), in[0]}, func(of []int64) int64 { return age(dayOf(of[1]), dayOf(of[0])) }})
 		default:
@@ -410,7 +410,7 @@ func (d *Definition) computedDateRules(form Values, at func(name string) int) (a
 		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).number(); {
 		case years == missing:
 		case f.op() == OpAfter:
-			all = append(all, exactlyAfter(at(f.Name), source, f.Computed.Period.gap())...)
+			all = append(all, exactlyAfter(at(f.Name), source, f.Computed.Period.toGap())...)
 		default:
 			all = append(all, atLeastAfter(at(FiledOn), source, Gap{N: int(years), Unit: calendar.Year}),
 				atLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}).negate())

@@ -57,10 +57,10 @@ func (f Field) formatNumber(n int64) string {
 }
 
 // toRegisterColumn returns the description of the field as a column of a register (台账).
-func (f Field) registerColumn() procedure.Column {
+func (f Field) toRegisterColumn() procedure.Column {
 	c := procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: len(f.Only) > 0, Places: f.Places, Unit: f.Unit}
 	for _, column := range f.Columns {
-		c.Columns = append(c.Columns, column.registerColumn())
+		c.Columns = append(c.Columns, column.toRegisterColumn())
 	}
 	return c
 }
@@ -113,7 +113,7 @@ func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 	v.Rows = v.Rows[:filled]
 	if filled > 0 {
 		kept, _ := json.Marshal(rows[:filled]) // they were decoded from JSON
-		v.Is, v.Text = string(procedure.FieldRows), f.registerColumn().Text(kept)
+		v.Is, v.Text = string(procedure.FieldRows), f.toRegisterColumn().Text(kept)
 	}
 	return v, nil
 }

@@ -61,7 +61,7 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 		case f.Happened != "" && before.Get(f.Name).Is != "":
 			moved[i] = before.Get(f.Name)
 		case f.op() == OpAfter && moved.Get(f.Computed.Of[0]).number() != missing:
-			moved[i] = f.valueOfNumber(dayNumber(f.Computed.Period.gap().addTo(dayOf(moved.Get(f.Computed.Of[0]).number()))))
+			moved[i] = f.valueOfNumber(dayNumber(f.Computed.Period.toGap().addTo(dayOf(moved.Get(f.Computed.Of[0]).number()))))
 		}
 	}
 	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool { return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t) }) {

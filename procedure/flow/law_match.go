@@ -108,7 +108,7 @@ func caption(l *Line) string {
 	case l.Open != nil:
 		return string(l.Open.Kind)
 	}
-	return strings.TrimSpace(substitute(l.texts()[0], func(string) string { return "" }))
+	return strings.TrimSpace(replaceVariables(l.texts()[0], func(string) string { return "" }))
 }
 
 // translateTests returns tests of the template in the names of the copy.

@@ -88,7 +88,7 @@ func (o Open) writtenFields() []string {
 	return slices.Sorted(maps.Keys(o.Write))
 }
 
-func (o Open) texts() (all []string) {
+func (o Open) writtenTexts() (all []string) {
 	for _, field := range o.writtenFields() {
 		all = append(all, o.Write[field])
 	}
@@ -104,7 +104,7 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 	if in.each != nil {
 		c.addFlaw("order.open", "逐个单位办理的步骤里不能发起别的事项")
 	}
-	for _, text := range o.texts() {
+	for _, text := range o.writtenTexts() {
 		c.requireText(text, "带过去的文字", 500)
 	}
 	if o.Within != nil {
@@ -132,7 +132,7 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 func (c *checker) checkWrittenText(text string, theirs childField) {
 	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || theirs.widget != "" && theirs.widget != "textarea" {
 		c.addFlaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
-	} else if least := substitute(text, func(string) string { return "某" }); !theirs.accepts(least) {
+	} else if least := replaceVariables(text, func(string) string { return "某" }); !theirs.accepts(least) {
 		c.addFlaw("order.open", "带给它的「%s」的文字太长", theirs.Title)
 	}
 }
@@ -219,7 +219,7 @@ func (d *Definition) describeChildInputs(o Open) []string {
 			if f, known := fields[theirs]; known {
 				return "固定值 " + f.formatValue(o.Set[theirs], func(string) string { return "" })
 			}
-			return "固定值 " + formatConstant(o.Set[theirs])
+			return "固定值 " + formatAsJSON(o.Set[theirs])
 		}),
 		list(o.writtenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) })}
 }
@@ -244,7 +244,7 @@ func (o *Open) isKeptBy(mine *Open) bool {
 		return true
 	}
 	return mine != nil && mine.Kind == o.Kind && !slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
-		return formatConstant(mine.Set[field]) != formatConstant(o.Set[field])
+		return formatAsJSON(mine.Set[field]) != formatAsJSON(o.Set[field])
 	})
 }
 

@@ -17,7 +17,7 @@ func (c *checker) warnAboutNeedlessFields() {
 			extends := slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
 			if (a.Danger || a.Aside || extends) && stage.Options[i].TakesForm() {
 				c.locateAtLine(*l)
-				c.warn("answer.form", "答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
+				c.addWarning("answer.form", "答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
 			}
 		}
 	}

@@ -89,7 +89,7 @@ func (l Line) neededNames() (names []string) {
 	case l.End != nil:
 		names = variablesIn(l.End.Text)
 	case l.Open != nil:
-		names = variablesIn(strings.Join(l.Open.texts(), "\n"))
+		names = variablesIn(strings.Join(l.Open.writtenTexts(), "\n"))
 	default:
 		names = variablesIn(l.Phase)
 	}
@@ -141,7 +141,7 @@ func (l Line) texts() []string {
 	case l.Copy != nil:
 		return []string{l.Copy.Why}
 	case l.Open != nil:
-		return l.Open.texts()
+		return l.Open.writtenTexts()
 	case l.Issue != nil:
 		return []string{l.Issue.Title}
 	case l.End != nil:

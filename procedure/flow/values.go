@@ -86,13 +86,13 @@ func (vs Values) Period(of []Period) Period {
 
 // Fill substitutes the variables in a text. Values are not scanned for further variables.
 func (vs Values) Fill(text string) string {
-	return substitute(text, func(name string) string {
+	return replaceVariables(text, func(name string) string {
 		v := vs.Get(name)
 		return cmp.Or(v.Text, v.Is)
 	})
 }
 
-func substitute(text string, with func(name string) string) string {
+func replaceVariables(text string, with func(name string) string) string {
 	var out strings.Builder
 	for {
 		before, rest, opens := strings.Cut(text, "{")
@@ -106,6 +106,6 @@ func substitute(text string, with func(name string) string) string {
 }
 
 func variablesIn(text string) (names []string) {
-	substitute(text, func(name string) string { names = append(names, name); return "" })
+	replaceVariables(text, func(name string) string { names = append(names, name); return "" })
 	return names
 }

@@ -11,7 +11,7 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	if d.usesSystems() {
+	if d.usesExternalSystems() {
 		return 3
 	}
 	since2 := []bool{

@@ -25,14 +25,14 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Enter != nil:
 			c.warnAboutRegister(*l.Enter)
 		case l.Open != nil && !slices.Contains(namesIn(d.allTests()...), l.Name):
-			c.warn("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
+			c.addWarning("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}
 	}
 	for _, k := range d.Clocks {
 		starts := func(a Act) bool { return a.Do == Start && a.Clock == k.Name }
 		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
 			c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
-			c.warn("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(k))
+			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(k))
 		}
 	}
 	c.warnAboutNeedlessFields()
@@ -58,9 +58,9 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	switch role := s.Seat.Role; {
 	case !p.CanBeOpenedFor(role):
 	case p.ExcludesApplicant(s, role):
-		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
+		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	case approves:
-		c.warn("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", c.d.postTitle(role))
+		c.addWarning("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	}
 }
 
@@ -73,7 +73,7 @@ func (c *checker) warnAboutBlockedPeriods(l Line) {
 	}
 	inEach := slices.ContainsFunc(frames[every:], func(f enclosingList) bool { return f.line.Each != nil })
 	if inEach || l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who) {
-		c.warn("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
+		c.addWarning("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
 	}
 }
 
@@ -84,6 +84,6 @@ func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
 	}
 	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all {
-		c.warn("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
+		c.addWarning("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -171,7 +171,7 @@ func (d *Definition) describeClockAct(a Act) string {
 
 // describeText replaces the variables of a text by their Chinese names in brackets.
 func (d *Definition) describeText(text string) string {
-	return substitute(text, func(name string) string {
+	return replaceVariables(text, func(name string) string {
 		switch f, s := cmp.Or(d.Field(name), d.findFigure(name)), d.Stage(name); {
 		case f != nil:
 			name = f.Title

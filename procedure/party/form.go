@@ -105,14 +105,14 @@ var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(f Form, figures map[string]int64) map[string]any
 }{
-	"":             {check: (*checker).checkRequest},
-	Request.Name:   {check: (*checker).checkRequest},
+	"":             {check: (*checker).checkTermDayAndSeats},
+	Request.Name:   {check: (*checker).checkTermDayAndSeats},
 	Reply.Name:     {check: (*checker).checkDepartments},
 	Recommend.Name: {check: (*checker).checkCandidates},
-	MoveDay.Name:   {check: (*checker).checkFutureDay},
+	MoveDay.Name:   {check: (*checker).requireFutureMeetingDay},
 	Assembly.Name:  {check: (*checker).checkMeeting, propose: proposeVotes},
 	Runoff.Name:    {check: (*checker).checkRunoff, propose: proposeRunoff},
-	Session.Name:   {check: (*checker).checkLeaders},
+	Session.Name:   {check: (*checker).checkSecretaryAndDeputies},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -124,7 +124,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 	return k.Findings
 }
 
-func (k *checker) checkRequest() {
+func (k *checker) checkTermDayAndSeats() {
 	f := k.form
 	if f.Term < 1 || f.Term > 99 {
 		k.Block("form.required", "term", "请填写本届是第几届")
@@ -132,7 +132,7 @@ func (k *checker) checkRequest() {
 	if f.Day.IsZero() {
 		k.Block("party.day", "day", "请填写党员大会的日期")
 	} else {
-		k.checkFutureDay()
+		k.requireFutureMeetingDay()
 	}
 	switch {
 	case f.Seats == 0:
@@ -148,7 +148,7 @@ func (k *checker) checkDepartments() {
 	}
 }
 
-func (k *checker) checkNames(field, what string, names []string) {
+func (k *checker) blockBlankOrRepeatedNames(field, what string, names []string) {
 	for i, name := range names {
 		if strings.TrimSpace(name) == "" || indexOfName(names[:i], name) >= 0 {
 			k.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
@@ -157,7 +157,7 @@ func (k *checker) checkNames(field, what string, names []string) {
 }
 
 func (k *checker) checkCandidates() {
-	k.checkNames("people", "候选人", k.form.People)
+	k.blockBlankOrRepeatedNames("people", "候选人", k.form.People)
 	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.People, Rule: k.loadRule()}).Faults() {
 		k.Block(f.Code, "people", "%s", f.Text)
 	}
@@ -172,13 +172,13 @@ func (k *checker) loadRule() rules.PartyRule {
 	return r
 }
 
-func (k *checker) checkLeaders() {
+func (k *checker) checkSecretaryAndDeputies() {
 	if strings.TrimSpace(k.form.Secretary) == "" {
 		k.Block("form.required", "secretary", "请填写书记")
 		return
 	}
 	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
-	k.checkNames("deputies", "书记、副书记", leaders)
+	k.blockBlankOrRepeatedNames("deputies", "书记、副书记", leaders)
 	members := k.form.electedMembers(k.figures, k.state.Ruling)
 	for i, name := range leaders {
 		field := "deputies"

@@ -46,14 +46,14 @@ func (i intake) listAgents(ctx context.Context, a Agency, street string, today c
 	return i.Incumbents(ctx, procedure.Holder{Unit: street, Role: procedure.PurchaseAgent}, today.String())
 }
 
-func (a Agency) matchingAgents(agents []procedure.Person) []procedure.Person {
+func (a Agency) peopleWithAgentName(agents []procedure.Person) []procedure.Person {
 	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool { return !identity.SameName(p.Name, a.Agent) })
 }
 
 // loadMandate returns the mandate of the form's agent, or nil unless exactly one holder of the street's agent post has that name.
 func (i intake) loadMandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
 	agents, err := i.listAgents(ctx, f.Agency, street, today)
-	agents = f.Agency.matchingAgents(agents)
+	agents = f.Agency.peopleWithAgentName(agents)
 	if err != nil || len(agents) != 1 {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (k *checker) checkAgencyTerms() {
 func (k *checker) checkAgentAccount() {
 	names := procedure.Map(k.Agents, func(p procedure.Person) string { return p.Name })
 	a := k.form.Agency
-	switch found := len(a.matchingAgents(k.Agents)); {
+	switch found := len(a.peopleWithAgentName(k.Agents)); {
 	case a.Agent == "":
 		if len(names) > 0 {
 			k.Warn("purchase.agent", "agency", "没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s", strings.Join(names, "、"))

@@ -99,7 +99,7 @@ var stageChecks = map[string]stageCheck{
 		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
 	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkResultNotice},
-	Again.Name:        {propose: (*checker).againProposals, check: (*checker).checkRestart, agency: (*checker).checkAgencyMandate},
+	Again.Name:        {propose: (*checker).restartProposals, check: (*checker).checkRestart, agency: (*checker).checkAgencyMandate},
 	RenewalTerms.Name: {check: (*checker).checkRenewalTerms},
 	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkSignature},
@@ -161,7 +161,7 @@ func (k *checker) checkFiling() {
 		k.blockOnRuleError("budget", err)
 	} else {
 		k.blockOnRuleError("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
-		k.checkChannel()
+		k.checkProcurementMethod()
 		k.checkReserve()
 		k.checkStartDay()
 	}
@@ -211,7 +211,7 @@ func (k *checker) allowedChannels() (rules.ChannelChoice, error) {
 		Approved: rules.NamesApproval(f.Approval)}, k.Earlier, k.Pack.Limits())
 }
 
-func (k *checker) checkChannel() {
+func (k *checker) checkProcurementMethod() {
 	if rules.CheckApproval(k.form.Approval) != nil {
 		k.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", k.form.Approval)
 	}

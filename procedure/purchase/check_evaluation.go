@@ -242,7 +242,7 @@ func (k *checker) offerProposals() []map[string]any {
 		} else if final > 0 {
 			offer["price"] = final
 		}
-		k.proposeVerdict(offer, known)
+		k.proposeSizeAndValidity(offer, known)
 		offers = append(offers, offer)
 	}
 	return offers

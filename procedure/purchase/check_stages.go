@@ -22,7 +22,7 @@ func (k *checker) checkPlanFields() {
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.checkServiceTerm()
 	k.checkTermAfterNotice(k.form.Start, nil)
-	k.checkChannel()
+	k.checkProcurementMethod()
 	k.checkReserve()
 }
 
@@ -173,7 +173,7 @@ func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 }
 
 // restartProposals suggests a reason for reserving no share for small firms, if too few of them bid in the previous round.
-func (k *checker) againProposals() map[string]any {
+func (k *checker) restartProposals() map[string]any {
 	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
 		return nil
 	}

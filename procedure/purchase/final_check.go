@@ -29,7 +29,7 @@ func (f Finals) nextRound() int {
 	return len(f.Rounds) + 1
 }
 
-func minuteText(t time.Time) string {
+func formatBeijingMinute(t time.Time) string {
 	return ClosingText(calendar.DateOf(t), t.In(calendar.Zone).Format("15:04"))
 }
 
@@ -51,9 +51,9 @@ func (k *checker) checkFinalCall() {
 		k.Block("form.required", "final_day", "请填写最后报价哪天截止")
 	case !readable:
 	case !f.finalUntil().After(finals.Now):
-		k.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间", minuteText(f.finalUntil()))
+		k.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间", formatBeijingMinute(f.finalUntil()))
 	case finals.Sealed && f.finalUntil().Before(k.Stored.finalUntil()):
-		k.Warn("purchase.final_earlier", "final_at", "原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商", minuteText(k.Stored.finalUntil()))
+		k.Warn("purchase.final_earlier", "final_at", "原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商", formatBeijingMinute(k.Stored.finalUntil()))
 	}
 	if !finals.Sealed && len(finals.Prices) > 0 {
 		k.Warn("purchase.final_again", "final_day", "上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
@@ -152,7 +152,7 @@ func (k *checker) checkFinalPrices() bool {
 	}
 	if k.Finals.Sealed {
 		k.Block("purchase.final_sealed", "offers", "最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
-			minuteText(k.Stored.finalUntil()), FinalCall.Title)
+			formatBeijingMinute(k.Stored.finalUntil()), FinalCall.Title)
 		return false
 	}
 	before := len(k.Findings)
@@ -179,7 +179,7 @@ func (k *checker) checkFinalPrices() bool {
 func (k *checker) describeFinalPrices() string {
 	var lines []string
 	for no, r := range k.Finals.Rounds {
-		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。", no+1, minuteText(r.From), minuteText(r.Until)))
+		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。", no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
 	}
 	if len(lines) == 0 {
 		return ""
@@ -203,7 +203,7 @@ func (k *checker) describeSubmissions(bidder int) (steps []string) {
 		if p.Fen == 0 {
 			what = "退出"
 		}
-		steps = append(steps, fmt.Sprintf("第 %d 轮在网上%s（%s，核对码 %.8s）", p.Round, what, minuteText(p.At), p.Fingerprint))
+		steps = append(steps, fmt.Sprintf("第 %d 轮在网上%s（%s，核对码 %.8s）", p.Round, what, formatBeijingMinute(p.At), p.Fingerprint))
 	}
 	if len(steps) > 0 {
 		return steps

@@ -72,7 +72,7 @@ func (n *notice) writeResult(place int) {
 	}
 	n.Section(award+"信息", Field("供应商名称", f.supplierName(won)), Field("统一社会信用代码", firm.Code), f.consortiumRow(won),
 		Field("供应商地址", oneLine(f.currentAwardee(n.state.StaleAwardee).Address)), Field(award+"金额", inYuan(won.Price)), score)
-	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.placeRow())
+	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.servicePeriodText()), n.placeRow())
 	if f.Channel == rules.SoleSource {
 		n.Item("单一来源采购人员名单", f.committeeText())
 	} else {
@@ -121,7 +121,7 @@ func (n *notice) writeContract() {
 	f := n.form
 	price := inYuan(n.writeContractHead().Price)
 	n.Section("合同主要信息", Field("主要标的名称", oneLine(f.Item)), Field("服务要求", f.Need), Field("主要标的数量", "1 项"), Field("主要标的单价", price),
-		Field("合同金额", price), Field("履约期限", n.term()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
+		Field("合同金额", price), Field("履约期限", n.servicePeriodText()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
 	signed := f.SignedOn
 	if answer, found := n.state.LastAnswer(Signed); found && signed.IsZero() { // a form without the day was signed on the day of the answer
 		signed = calendar.DateOf(answer.At)
@@ -138,7 +138,7 @@ func (n *notice) writeContract() {
 // writeContractChange writes the notice of a change or termination, from the ledger text in the stage's answer.
 func (n *notice) writeContractChange(title string, stage procedure.Stage) {
 	won := n.writeContractHead()
-	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.term()))
+	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.servicePeriodText()))
 	text := n.state.LastOpinion(stage)
 	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
@@ -157,7 +157,7 @@ func (n *notice) writeAcceptance() {
 		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
-	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.placeRow(), Field("本次验收", part))
+	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("本次验收", part))
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()

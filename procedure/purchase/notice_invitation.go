@@ -16,7 +16,7 @@ import (
 // writeNeed writes the notice that asks the public to comment on the draft need.
 func (n *notice) writeNeed() {
 	f := n.form
-	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
+	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.servicePeriodText()))
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
@@ -38,7 +38,7 @@ func (f Form) lotNeeds() (rows blocks.Body) {
 func (n *notice) writeIntent() {
 	f := n.form
 	n.Item("采购项目名称", n.title())
-	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.term()))
+	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.servicePeriodText()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
 	if first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {
@@ -76,7 +76,7 @@ func (n *notice) writeInvitation() {
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer), again)
 	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
 		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), blocks.Text(f.LotsText()),
-		Field("合同履行期限", n.term()), n.placeRow(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
+		Field("合同履行期限", n.servicePeriodText()), n.placeRow(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
 	if UnderProcurementLaw(f.Channel) {
 		n.Section("申请人的资格要求", blocks.Text("1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
 			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents))))
@@ -149,7 +149,7 @@ func (f Form) reserveText() string {
 func (n *notice) writeSoleSource() {
 	f := n.form
 	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
-		Field("服务期限", n.term()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
+		Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
 	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
 	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))

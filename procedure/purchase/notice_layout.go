@@ -102,7 +102,7 @@ func (n *notice) projectNumber() string {
 
 func (n *notice) title() string { return oneLine(n.form.Title) }
 
-func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
+func (n *notice) servicePeriodText() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 
 // placeRow returns the table row that names the communities where the service is given.
 func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Served) }

@@ -155,7 +155,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	}
 	f, err := k.pack.Figure(l.figure)
 	if err != nil {
-		k.recordError(err)
+		k.recordFirstError(err)
 		return r, false
 	}
 	period := calendar.Period{N: int(f.Value), Unit: calendar.Unit(f.Unit)}
@@ -167,7 +167,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 		rule.Roll = calendar.None
 	}
 	if r.Deadline, err = k.cal.Deadline(from.Start(), rule, nil); err != nil {
-		k.recordError(err)
+		k.recordFirstError(err)
 		return r, false
 	}
 	r.basis = procedure.BasisOf(f.Source)
@@ -178,7 +178,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	return r, true
 }
 
-func (k *planner) recordError(err error) {
+func (k *planner) recordFirstError(err error) {
 	if err != nil && k.err == nil {
 		k.err = fmt.Errorf("plan of a purchase: %w", err)
 	}
@@ -190,7 +190,7 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 	if r.key == Open {
 		if offered, there := k.days[Documents]; there && s.Day.Before(offered) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
-			k.recordError(err)
+			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
 				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].documents, said(offered), f.Source.Article)
 			} else {

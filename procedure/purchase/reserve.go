@@ -106,7 +106,7 @@ func (k *checker) checkSizeClaim(o Offer, b Bidder) {
 }
 
 // proposeSizeAndValidity prefills offer with b's size declarations, and marks it void if its price or the reservation excludes it.
-func (k *checker) proposeVerdict(offer map[string]any, b Bidder) {
+func (k *checker) proposeSizeAndValidity(offer map[string]any, b Bidder) {
 	if declared := memberSizeDeclaration(b.Members); declared != "" {
 		offer["declared"], offer["small"] = declared, smallShare(b.Members) == 100
 	}

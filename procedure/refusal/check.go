@@ -39,7 +39,7 @@ func SuggestReason(items []rules.Item, matter string) Reason {
 // judge. Admitted work counts from its first day.
 func findListedItem(items []rules.Item, matter string, today calendar.Date) *rules.Item {
 	for _, hit := range rules.Match(items, matter) {
-		if hit.Item.Kind != rules.Negative && futureStart(hit.Item, today) == "" &&
+		if hit.Item.Kind != rules.Negative && futureStartText(hit.Item, today) == "" &&
 			strings.Join(strings.Fields(hit.Item.Title), "") == strings.Join(strings.Fields(matter), "") {
 			return &hit.Item
 		}
@@ -48,7 +48,7 @@ func findListedItem(items []rules.Item, matter string, today calendar.Date) *rul
 }
 
 // futureStartText returns an item's first day as a Chinese date if it is after today, and otherwise "".
-func futureStart(item rules.Item, today calendar.Date) string {
+func futureStartText(item rules.Item, today calendar.Date) string {
 	if first, err := calendar.ParseDate(item.Start); err == nil && first.After(today) {
 		return first.Long()
 	}
@@ -109,7 +109,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	for _, hit := range rules.Match(items, f.Matter) {
 		if hit.Item.Kind == rules.Negative {
 			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
-		} else if first := futureStart(hit.Item, today); first != "" {
+		} else if first := futureStartText(hit.Item, today); first != "" {
 			out.Fine("refusal.not_begun", "matter", "清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first)
 		} else {
 			out.Warn("refusal.list", "matter", "与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title)
@@ -133,7 +133,7 @@ func Receipt(f Form, items []rules.Item, community, department string, on calend
 		// What resembles it is on the list: that the two are not the same is what the community says, and stands there as such.
 		if like := rules.Match(items, f.Matter); len(like) > 0 {
 			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入", like[0].Item.No, like[0].Item.Title)
-			if first := futureStart(like[0].Item, on); first != "" {
+			if first := futureStartText(like[0].Item, on); first != "" {
 				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）", like[0].Item.No, like[0].Item.Title, first)
 			}
 		}

@@ -92,12 +92,12 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 		}
 		accounts = append(accounts, a)
 	}
-	return accounts, s.explainChecks(ctx, accounts)
+	return accounts, s.setWhyNotVerifiable(ctx, accounts)
 }
 
 // setWhyNotVerifiable sets WhyNot on each account that the session may not verify: the verifier is the holder, made a change, or
 // is not independent of the user who did (see access.Controllers), or the holder has not set a password yet.
-func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) error {
+func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountCheck) error {
 	who := access.From(ctx)
 	verifier, err := s.Access.ControllersOf(ctx, who.Area, record.Act{User: who.User.ID})
 	if err != nil {

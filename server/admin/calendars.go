@@ -118,7 +118,7 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 }
 
 // listMovedDeadlines counts the running deadlines that the current calendar would move, and lists up to maxListedDeadlines.
-func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
+func (s *Service) listMovedDeadlines(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err

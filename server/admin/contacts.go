@@ -125,7 +125,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 		}
 		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
 	}
-	post, allowed, err := s.workplaceGuard(ctx, u)
+	post, allowed, err := s.findWorkplaceApprovalPost(ctx, u)
 	switch {
 	case err != nil:
 		return nil, err
@@ -137,7 +137,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 
 // findWorkplaceApprovalPost returns the post of u that makes a change of u's workplace account need a second person, or nil. If u
 // is the caller, that is the active post, and allowed is false in an area that has no administrator, operator and auditor yet.
-func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
+func (s *Service) findWorkplaceApprovalPost(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
 		allowed, err = s.areDutiesSeparatedAt(ctx, who.Active.Unit)
 		return &who.Active, allowed, err
@@ -178,7 +178,7 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 		}
 		v := StaffContact{User: login, Name: u.Name, Before: old[login], After: c}
 		if c.Workplace != "" {
-			switch post, allowed, err := s.workplaceGuard(ctx, u); {
+			switch post, allowed, err := s.findWorkplaceApprovalPost(ctx, u); {
 			case err != nil:
 				return nil, err
 			case !allowed:

@@ -110,7 +110,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		if !t.Named {
 			continue
 		}
-		seat, acts := chooseSeat(seats, t.Unit)
+		seat, acts := chooseReceivingPost(seats, t.Unit)
 		if !acts {
 			w.Tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
 			continue
@@ -144,7 +144,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 
 // chooseReceivingPost returns the post among seats in which a successor receives a task that was assigned by name. It prefers a
 // post in unit, the task's unit, and never returns a read-only one.
-func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool) {
+func chooseReceivingPost(seats []record.Post, unit string) (seat record.Post, found bool) {
 	for _, p := range seats {
 		if !p.Role.IsReadOnly() && (!found || p.Unit == unit) {
 			seat, found = p, true

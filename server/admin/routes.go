@@ -75,7 +75,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/calendars", "calendars", access.SignedIn, "工作日历", rest.Bind(s.listCalendars)),
 		rest.Post("/calendars/read", "readCalendar", access.Administers, "读取一年的放假安排", rest.Bind(s.readCalendar)).WithoutKey().
 			Described("text 是通知全文、通行的 days／isOffDay 格式或本系统的 JSON。什么也不保存。"),
-		rest.Get("/calendars/changes", "calendarChanges", access.Administers, "与现行工作日历不一致的期限", rest.Bind(s.calendarChanges)),
+		rest.Get("/calendars/changes", "calendarChanges", access.Administers, "与现行工作日历不一致的期限", rest.Bind(s.listMovedDeadlines)),
 		rest.Post("/calendars/redate", "redate", access.Administers, "按现行工作日历重算期限", rest.Once(s.redate)).
 			Described("cases 或 all，和 reason。一次至多 1000 件，left 是余下的，pending 是稍后完成的。已公告的末日不动。"),
 		rest.Post("/calendars/{year}/preview", "previewCalendar", access.Administers, "载入年度工作日历会改变什么", rest.Bind(s.previewCalendar)).WithoutKey().

@@ -160,7 +160,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	if err != nil {
 		return nil, err
 	}
-	now, next := d.inForce().Rules, in.Body.Choices.district()
+	now, next := d.inForce().Rules, in.Body.Choices.toDistrictRules()
 	objections, err := next.Check()
 	if err != nil {
 		return nil, err
@@ -214,7 +214,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	if err != nil {
 		return nil, err
 	}
-	now, next := d.inForce(), in.Body.Choices.district()
+	now, next := d.inForce(), in.Body.Choices.toDistrictRules()
 	if in.Body.Base != now.Version {
 		return nil, procedure.Conflictf("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
 	}
@@ -303,7 +303,7 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 // importRules merges a rules file into the request's choices and returns the result, without storing it. It refuses choices
 // that are invalid, unless they only lack a source document, which the user can still enter.
 func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
-	next, err := in.Body.Choices.district().Import([]byte(in.Body.Text))
+	next, err := in.Body.Choices.toDistrictRules().Import([]byte(in.Body.Text))
 	if err != nil {
 		return nil, asInvalidPack(err)
 	}

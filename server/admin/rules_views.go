@@ -25,7 +25,7 @@ type RuleSetting struct {
 	Number   string `json:"number" maxLength:"1000" doc:"文号"`
 }
 
-func (c RuleChoices) district() rules.District {
+func (c RuleChoices) toDistrictRules() rules.District {
 	d := rules.District{Province: c.Province, Level: rules.Level(c.Level)}
 	for _, s := range c.Settings {
 		d.Settings = append(d.Settings, rules.Setting(s))
@@ -191,7 +191,7 @@ func packsOf(d rules.District) ([]RulePack, error) {
 		view := RulePack{ID: id, Name: pack.Name}
 		for _, key := range pack.Keys() {
 			f, base := pack.Figures[key], inherited.Figures[key]
-			v := RuleFigure{Key: key, Title: f.Title, Unit: f.Unit, Choices: f.Choices, Fixed: f.Fixed, Editable: f.Editable(), Inherited: valueOf(base, "national")}
+			v := RuleFigure{Key: key, Title: f.Title, Unit: f.Unit, Choices: f.Choices, Fixed: f.Fixed, Editable: f.Editable(), Inherited: ruleValueOf(base, "national")}
 			v.Least, v.Most = pack.Range(key)
 			if base.Source.Tag == rules.Default {
 				v.Inherited.Layer = "default"
@@ -200,7 +200,7 @@ func packsOf(d rules.District) ([]RulePack, error) {
 			}
 			v.InForce = v.Inherited
 			if f.Source != base.Source {
-				v.InForce = valueOf(f, "district")
+				v.InForce = ruleValueOf(f, "district")
 			}
 			view.Figures = append(view.Figures, v)
 		}
@@ -210,7 +210,7 @@ func packsOf(d rules.District) ([]RulePack, error) {
 }
 
 // ruleValueOf returns the view of a figure's value and source. layer says who set it: default, national, province or district.
-func valueOf(f rules.Figure, layer string) RuleValue {
+func ruleValueOf(f rules.Figure, layer string) RuleValue {
 	return RuleValue{Value: f.Value, Text: f.Text(), Layer: layer, Article: f.Source.Article, Says: f.Source.Text,
 		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory}
 }

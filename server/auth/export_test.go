@@ -29,7 +29,7 @@ const (
 
 var (
 	ErrFactorLost = errFactorLost
-	ReadSession   = readSession
+	ReadSession   = decodeSession
 )
 
 const SSOLogoutPath = ssoLogoutPath

@@ -20,7 +20,7 @@ type ctxStore struct{ Sessions }
 
 // CommitCtx stores a session together with the user that its data names.
 func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
-	h, err := readSession("", data)
+	h, err := decodeSession("", data)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ type StoredSession struct {
 	values map[string]any
 }
 
-func readSession(name string, data []byte) (StoredSession, error) {
+func decodeSession(name string, data []byte) (StoredSession, error) {
 	_, values, err := scs.GobCodec{}.Decode(data)
 	if err != nil {
 		return StoredSession{}, fmt.Errorf("read a session: %w", err)
@@ -60,7 +60,7 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 	}
 	var all []StoredSession
 	for name, data := range kept {
-		h, err := readSession(name, data)
+		h, err := decodeSession(name, data)
 		if err != nil {
 			return nil, err
 		}

@@ -110,7 +110,7 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*r
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
 }
 
-func (s *Service) checkCorrection(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
+func (s *Service) checkCorrectedForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form))
 }
 
@@ -118,7 +118,7 @@ func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.Pr
 	return rest.ReplyOf(s.Cases.PreviewNotices(ctx, in.ID, in.Body))
 }
 
-func (s *Service) checkFiling(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
+func (s *Service) checkFilingForm(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
 }
 
@@ -159,7 +159,7 @@ func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*
 	return rest.Answer(all), err
 }
 
-func (s *Service) getCounts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
+func (s *Service) getDeskCounts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
 	return rest.ReplyOf(s.Cases.Counts(ctx, access.From(ctx)))
 }
 

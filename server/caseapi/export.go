@@ -94,7 +94,7 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 	if !checked.IsIntact() {
 		return nil, procedure.Conflictf("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
 	}
-	files, err := s.recordFiles(ctx, export, checked)
+	files, err := s.buildFormAndEventFiles(ctx, export, checked)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
 
 // buildFormAndEventFiles returns archive files by name: the form, the verified events as JSON and as text, and the people named.
-func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
+func (s *Service) buildFormAndEventFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
 	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
 	if err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ type listImportInput struct {
 }
 
 // downloadListWorkbook returns the district's task list (清单) as an Excel file to edit, without the items that cases admitted.
-func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
+func (s *Service) downloadListWorkbook(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
 	current, err := s.currentListOrEmpty(ctx, in.District)
 	if err != nil {
 		return nil, err

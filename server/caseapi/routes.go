@@ -13,7 +13,7 @@ func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)).ForSystems(all...),
 		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)).ForSystems(all...),
-		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.checkFiling)).ForSystems(record.ScopeStart).WithoutKey().
+		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.checkFilingForm)).ForSystems(record.ScopeStart).WithoutKey().
 			Described("什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
 				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
 		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.forecastForm)).WithoutKey(),
@@ -60,11 +60,11 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.BindCommand(http.StatusOK, s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
 
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
-		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getCounts)),
+		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getDeskCounts)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
-		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).ForSystems(record.ScopeAnswer).WithoutKey(),
+		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrectedForm)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
 		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),
@@ -83,7 +83,7 @@ func (s *Service) routes() []rest.Route {
 			Described("按城市居民委员会组织法整理的事项，供还没有清单的区修改后采用。"),
 		rest.Post("/lists/{district}/edits", "editList", access.KeepsLists, "修改清单", rest.Once(s.editList)).
 			Described("items 是修改后的全部事项，经准入列入的不写，照旧保留。base 是修改所依据的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。"),
-		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）", rest.Bind(s.listTable)),
+		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）", rest.Bind(s.downloadListWorkbook)),
 		rest.Post("/lists/{district}/check", "checkList", access.KeepsLists, "清单导入前核对", rest.Bind(s.checkList)).WithoutKey().
 			Described("与现行清单的差别；什么也不保存。bad 有内容时不能导入。"),
 		rest.Post("/lists/{district}/versions", "importList", access.KeepsLists, "导入清单", rest.Once(s.importList)).

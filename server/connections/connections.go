@@ -36,7 +36,7 @@ func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Repl
 	inUse, err := s.definitionsInUse(ctx)
 	for _, c := range all {
 		out.Items = append(out.Items, ConnectionView{ID: c.ID, Revision: c.Revision, Name: c.Name, URL: c.URL, HasToken: c.Token != "", Account: c.Account,
-			Disabled: c.Disabled, UsedBy: proceduresUsing(inUse, c.Name), Problem: s.describeProblem(c, out.Accounts)})
+			Disabled: c.Disabled, UsedBy: procedureNamesUsing(inUse, c.Name), Problem: s.describeProblem(c, out.Accounts)})
 	}
 	return rest.Answer(out), err
 }
@@ -95,7 +95,7 @@ func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition
 	return inUse, nil
 }
 
-func proceduresUsing(inUse []flow.Definition, connection string) []string {
+func procedureNamesUsing(inUse []flow.Definition, connection string) []string {
 	names := []string{}
 	for _, d := range inUse {
 		if d.UsesConnection(connection) && !slices.Contains(names, d.Name) {
@@ -143,14 +143,14 @@ func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[Connecti
 		return nil, err
 	}
 	if c.Revision != in.Body.Revision {
-		return nil, record.ErrConnectionMoved()
+		return nil, record.ErrConnectionChanged()
 	}
 	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
 // applyChange validates and stores a connection's settings, with an audit entry titled what. Only a new secret is returned.
 func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
-	c, err := s.validateChange(ctx, old, change)
+	c, err := s.changedConnection(ctx, old, change)
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +171,7 @@ func (s *Service) deleteConnection(ctx context.Context, in *rest.IDPath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	if names := proceduresUsing(inUse, c.Name); len(names) > 0 {
+	if names := procedureNamesUsing(inUse, c.Name); len(names) > 0 {
 		return nil, procedure.Conflictf("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
 	}
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))

@@ -12,7 +12,7 @@ import (
 
 // changedConnection validates change and returns old with it applied, with a new signing secret if one is needed or requested.
 // An unchanged URL or account is not checked again, so that a connection which has stopped working can still be disabled.
-func (s *Service) validateChange(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
+func (s *Service) changedConnection(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
 	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
 	if change.Token != nil {

@@ -173,7 +173,7 @@ func (s *Service) loadDefinitionAtRevision(ctx context.Context, kind string, rev
 	return d, err
 }
 
-func (d loadedDefinition) row() DefinitionRow {
+func (d loadedDefinition) toListRow() DefinitionRow {
 	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
 		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
 }
@@ -189,7 +189,7 @@ func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Repl
 	}
 	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
 	for _, d := range all {
-		list.Items = append(list.Items, d.row())
+		list.Items = append(list.Items, d.toListRow())
 	}
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
@@ -210,7 +210,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 		return nil, err
 	}
 	who := access.From(ctx)
-	view := DefinitionView{DefinitionRow: d.row(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
+	view := DefinitionView{DefinitionRow: d.toListRow(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
 		Oversize: d.text.CheckSize(), MayEdit: who.Has(procedure.Admin), MayConfirm: d.checkConfirmer(who) == nil}
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
@@ -270,7 +270,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	text := flow.Template(in.Body.Template)
 	if in.Body.File != "" || in.Body.Bytes != nil {
 		var err error
-		if text, err = readFile(in.Body.File, in.Body.Bytes); err != nil {
+		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}
 	}
@@ -320,7 +320,7 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDra
 	}
 	text := in.Body.Definition
 	if text == nil {
-		if text, err = readFile(in.Body.File, in.Body.Bytes); err != nil {
+		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}
 	}

@@ -20,7 +20,7 @@ type NamedUnitRow struct {
 }
 
 // usableCustomPosts returns the custom posts that the definitions of a district can use.
-func (s *Service) ownPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
+func (s *Service) usableCustomPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
 	units := access.From(ctx).Units()
 	all, err := s.Reader.CustomPosts(ctx)
 	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
@@ -29,7 +29,7 @@ func (s *Service) ownPosts(ctx context.Context, district string) ([]record.Custo
 // addDistrictChoices adds the district's custom posts, units and connections to list, for the editor to choose from.
 func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) error {
 	district := access.From(ctx).District
-	own, err := s.ownPosts(ctx, district)
+	own, err := s.usableCustomPosts(ctx, district)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 
 // withPostTitles returns a copy of a definition with today's titles of the district's custom posts.
 func (s *Service) withPostTitles(ctx context.Context, d loadedDefinition) (*flow.Definition, error) {
-	own, err := s.ownPosts(ctx, d.District)
+	own, err := s.usableCustomPosts(ctx, d.District)
 	text := *d.text
 	text.PostTitles = map[procedure.Role]string{}
 	for _, c := range own {

@@ -9,7 +9,7 @@ import (
 )
 
 // parseDefinitionFile parses a definition from text, or from saved, a file's bytes in UTF-8, UTF-16 or GBK. It refuses both at once.
-func readFile(text string, saved []byte) (*flow.Definition, error) {
+func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 	if len(saved) == 0 {
 		return flow.Read([]byte(text))
 	}

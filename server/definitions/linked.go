@@ -13,7 +13,7 @@ import (
 )
 
 // checkLinkedProcedures checks a draft against its child and parent procedures. Sample applicants are taken from posts.
-func (s *Service) linkFindings(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
+func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -37,7 +37,7 @@ func (s *Service) linkFindings(ctx context.Context, d loadedDefinition, posts []
 		if err != nil {
 			return nil, nil, err
 		}
-		found, warned, err := s.checkOpen(ctx, d.text, *l, child, intake, sampleApplicant(d.text.Openers(*l.Open), d.District, posts))
+		found, warned, err := s.checkChildStep(ctx, d.text, *l, child, intake, sampleApplicant(d.text.Openers(*l.Open), d.District, posts))
 		if err != nil {
 			return nil, nil, err
 		}
@@ -69,7 +69,7 @@ func (s *Service) findBrokenParents(ctx context.Context, d loadedDefinition, all
 			}
 			var found [2][]flow.Flaw
 			for i, v := range versions {
-				found[i], _, err = s.checkOpen(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), sampleApplicant(parent.inForce.Openers(*l.Open), d.District, posts))
+				found[i], _, err = s.checkChildStep(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), sampleApplicant(parent.inForce.Openers(*l.Open), d.District, posts))
 				if err != nil {
 					return nil, err
 				}
@@ -95,7 +95,7 @@ func sampleApplicant(roles []procedure.Role, district string, posts []record.Pos
 
 // checkChildStep checks step l of d, which opens a child case, against the child's schema and, if who has a unit, by running intake
 // on sample forms filed by who. If the intake refuses all samples, that is a flaw; if only some, a warning.
-func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
+func (s *Service) checkChildStep(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
 	who procedure.Filer) (flaws, warnings []flow.Flaw, err error) {
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {
 		return flaws, warnings, nil

@@ -61,7 +61,7 @@ type Retirement struct {
 }
 
 // checkAndSimulateDraft validates the definition in the request and simulates one of its paths. It never writes.
-func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
+func (s *Service) checkAndSimulateDraft(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -143,7 +143,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
 		}
 	}
-	flaws, warnings, err := s.linkFindings(ctx, d, roster.Posts())
+	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws, found.warnings = append(found.flaws, flaws...), append(found.warnings, warnings...)
 	return found, err
 }
@@ -171,7 +171,7 @@ func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within 
 	}
 	waiting, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	return s.rehearsals.await(waiting, d.Kind, found.rehearsalKey, len(found.paths), func(ctx context.Context, way int) error {
+	return s.rehearsals.startAndWait(waiting, d.Kind, found.rehearsalKey, len(found.paths), func(ctx context.Context, way int) error {
 		_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.paths[way], s.Clock.Now())
 		return err
 	})

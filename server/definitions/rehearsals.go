@@ -44,9 +44,9 @@ func newRehearsals(t cpuTurn) *rehearsals {
 
 // startAndWait starts a rehearsal (see start) unless one with key exists, and returns its progress when it or ctx ends. The job
 // outlives ctx. A failure is returned once and then forgotten, so that the next request tries again.
-func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error) (RehearsalProgress, error) {
+func (rs *rehearsals) startAndWait(ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error) (RehearsalProgress, error) {
 	progress := RehearsalProgress{Total: total}
-	r := rs.current(kind, key)
+	r := rs.findOrCancelStale(kind, key)
 	if r == nil {
 		select {
 		case rs.slots <- struct{}{}:
@@ -72,14 +72,14 @@ func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string
 }
 
 // findOrCancelStale returns a procedure's rehearsal if it has the given key. Otherwise it cancels that rehearsal and returns nil.
-func (rs *rehearsals) current(kind procedure.Kind, key string) *rehearsal {
+func (rs *rehearsals) findOrCancelStale(kind procedure.Kind, key string) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	return rs.currentLocked(kind, key)
+	return rs.findOrCancelStaleLocked(kind, key)
 }
 
 // findOrCancelStaleLocked is findOrCancelStale for a caller that holds rs.mu.
-func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal {
+func (rs *rehearsals) findOrCancelStaleLocked(kind procedure.Kind, key string) *rehearsal {
 	r := rs.latest[kind]
 	if r == nil || r.key == key {
 		return r
@@ -94,7 +94,7 @@ func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal 
 func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play func(context.Context, int) error) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	if r := rs.currentLocked(kind, key); r != nil {
+	if r := rs.findOrCancelStaleLocked(kind, key); r != nil {
 		<-rs.slots
 		return r
 	}

@@ -23,7 +23,7 @@ type slow struct {
 func (s *slow) wait(within time.Duration, kind procedure.Kind, key string, total int) (RehearsalProgress, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), within)
 	defer cancel()
-	return s.await(ctx, kind, key, total, func(context.Context, int) error {
+	return s.startAndWait(ctx, kind, key, total, func(context.Context, int) error {
 		s.atOnce++
 		s.played, s.most = s.played+1, max(s.most, s.atOnce)
 		<-time.After(time.Second)
@@ -70,11 +70,11 @@ func TestRehearsalsAreBounded(t *testing.T) {
 func TestAFailedRehearsalIsTriedAgain(t *testing.T) {
 	t.Parallel()
 	rs, broken := newRehearsals(make(cpuTurn, 1)), errors.New("no database")
-	_, err := rs.await(t.Context(), "k", "a", 2, func(context.Context, int) error { return broken })
+	_, err := rs.startAndWait(t.Context(), "k", "a", 2, func(context.Context, int) error { return broken })
 	require.ErrorIs(t, err, broken)
-	_, err = rs.await(t.Context(), "k", "a", 2, func(context.Context, int) error { panic("bug") })
+	_, err = rs.startAndWait(t.Context(), "k", "a", 2, func(context.Context, int) error { panic("bug") })
 	require.ErrorContains(t, err, "bug")
-	p, err := rs.await(t.Context(), "k", "a", 2, func(context.Context, int) error { return nil })
+	p, err := rs.startAndWait(t.Context(), "k", "a", 2, func(context.Context, int) error { return nil })
 	require.NoError(t, err)
 	require.True(t, p.Finished)
 }

@@ -15,7 +15,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/definitions/{kind}", "definition", access.Designs, "一个事项的定义和版本", rest.Bind(s.getDefinition)),
 		rest.Put("/definitions/{kind}", "draftDefinition", access.Administers, "保存事项的草稿", rest.Once(s.saveDraft)),
 		rest.Get("/definitions/{kind}/file", "definitionFile", access.Designs, "导出事项", rest.Bind(s.exportDefinition)),
-		rest.Post("/definitions/{kind}/proof", "proveDefinition", access.Designs, "检查并预演事项", rest.Bind(s.proveDefinition)).WithoutKey().
+		rest.Post("/definitions/{kind}/proof", "proveDefinition", access.Designs, "检查并预演事项", rest.Bind(s.checkAndSimulateDraft)).WithoutKey().
 			Described("什么也不保存。先查定义本身，再查本区的岗位、模板里法律定死的数字、名称和前缀；diary 是用真正的流程和工作日历走出来的。"),
 		rest.Post("/definitions/{kind}/rehearsal", "rehearseDefinition", review, "预演草稿的每条路", rest.Bind(s.rehearseDefinition)).WithoutKey().
 			Described("什么也不保存。在后台开始预演，最多等 1 秒，回答进度；再问到 finished 为止。有问题的，422 definition.flawed。发布和复核沿用这次的结果。"),

@@ -60,7 +60,7 @@ func (s *Service) Module() module.Module {
 			Described("只对还没有答复的。内容随即删除。"),
 		rest.Get("/feedback", "receivedFeedback", answers, "收到的投诉建议", rest.Bind(s.listReceived)).
 			Described("不含本人写的和要求本人回避的。待答复的，等得最久的在前。"),
-		rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议有几条", rest.Bind(s.countWaiting)),
+		rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议有几条", rest.Bind(s.countUnansweredReceived)),
 		rest.Post("/feedback/{id}/answer", "answerFeedback", answers, "答复投诉建议", rest.Once(s.answerFeedback)).
 			Described("只答复一次，不能修改（409 feedback.closed）。"),
 	}}

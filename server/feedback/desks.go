@@ -39,16 +39,16 @@ func (s *Service) loadRoster(ctx context.Context) (r roster, err error) {
 	return r, err
 }
 
-func (r roster) area(p record.Post) string { return record.AreaOf(r.units[p.Unit]) }
+func (r roster) areaPathOf(p record.Post) string { return record.AreaOf(r.units[p.Unit]) }
 
 // covers reports whether a post answers at the feedback's desk and for the feedback's unit.
 func (r roster) covers(p record.Post, f record.Feedback) bool {
-	return deskOf(p, r.posts) == f.Desk && access.InArea(r.units[f.Unit], r.area(p))
+	return deskOf(p, r.posts) == f.Desk && access.InArea(r.units[f.Unit], r.areaPathOf(p))
 }
 
 // readers returns one post of each user who may read and answer the feedback: those of its district first, then those of the city.
 func (r roster) readers(f record.Feedback) (found []record.Post) {
-	nearestFirst := slices.SortedStableFunc(slices.Values(r.posts), func(a, b record.Post) int { return len(r.area(b)) - len(r.area(a)) })
+	nearestFirst := slices.SortedStableFunc(slices.Values(r.posts), func(a, b record.Post) int { return len(r.areaPathOf(b)) - len(r.areaPathOf(a)) })
 	for _, p := range nearestFirst {
 		if r.covers(p, f) && p.User != f.User && p.User != f.About && !slices.ContainsFunc(found, func(o record.Post) bool { return o.User == p.User }) {
 			found = append(found, p)
@@ -62,7 +62,7 @@ func (r roster) receivedFilter(user string) record.FeedbackFilter {
 	f := record.FeedbackFilter{User: user, Received: true}
 	for _, p := range r.posts {
 		if desk := deskOf(p, r.posts); p.User == user && desk != "" {
-			f.Grants = append(f.Grants, record.FeedbackGrant{Desk: desk, Unit: path.Base(strings.TrimSuffix(r.area(p), "/"))})
+			f.Grants = append(f.Grants, record.FeedbackGrant{Desk: desk, Unit: path.Base(strings.TrimSuffix(r.areaPathOf(p), "/"))})
 		}
 	}
 	return f
@@ -70,7 +70,7 @@ func (r roster) receivedFilter(user string) record.FeedbackFilter {
 
 // nearestReaders keeps the readers whose area is that of the first one. readers must be sorted with the lowest level first.
 func (r roster) nearestReaders(readers []record.Post) []record.Post {
-	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.area(p) != r.area(readers[0]) })
+	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.areaPathOf(p) != r.areaPathOf(readers[0]) })
 }
 
 // addressToHolders returns one copy of m for each post, addressed to the user who holds it. m must hold neither the feedback's

@@ -135,7 +135,7 @@ func (s *Service) listReceived(ctx context.Context, in *receivedInput) (*listRep
 	return s.list(ctx, r, f, in.Paging)
 }
 
-func (s *Service) countWaiting(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackCount], error) {
+func (s *Service) countUnansweredReceived(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackCount], error) {
 	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err

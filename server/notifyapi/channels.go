@@ -36,7 +36,7 @@ type ChannelPlanInput struct {
 }
 
 // callerChannelPlan returns which channels the caller's area uses for each kind of message.
-func (s *Service) ownPlan(ctx context.Context) (notify.Plan, error) {
+func (s *Service) callerChannelPlan(ctx context.Context) (notify.Plan, error) {
 	plans, err := s.Notifying.Messages.NotifyPlans(ctx)
 	return plans.At(access.From(ctx).Area), err
 }
@@ -52,7 +52,7 @@ func routeViews(p notify.Plan) []RouteView {
 
 // getChannelPlan returns the channels that the caller's area uses for each kind of message.
 func (s *Service) getChannelPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
-	plan, err := s.ownPlan(ctx)
+	plan, err := s.callerChannelPlan(ctx)
 	return rest.Answer(ChannelPlan{s.channelViews(), routeViews(plan)}), err
 }
 

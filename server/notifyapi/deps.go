@@ -33,7 +33,7 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "notify", Routes: s.routes(),
-		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.backlog, backlogConditions)},
+		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.deliveryBacklog, backlogConditions)},
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[notify.Kind]()}},
 	}
 }

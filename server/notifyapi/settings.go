@@ -41,7 +41,7 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	plan, err := s.ownPlan(ctx)
+	plan, err := s.callerChannelPlan(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -203,11 +203,11 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 }
 
 func (s *Service) getNotifyHealth(ctx context.Context, _ *rest.None) (*rest.Reply[NotifyHealth], error) {
-	b, err := s.backlog(ctx)
+	b, err := s.deliveryBacklog(ctx)
 	return rest.Answer(NotifyHealth{Channels: s.channelViews(), Backlog: b}), err
 }
 
-func (s *Service) backlog(ctx context.Context) (notify.Backlog, error) {
+func (s *Service) deliveryBacklog(ctx context.Context) (notify.Backlog, error) {
 	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{Engine: s.Clock.Engine(), Case: s.Clock.Now(), Channels: s.Notifying.Channels})
 }
 

@@ -136,7 +136,7 @@ func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
 }
 
-func (s *Service) runBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
+func (s *Service) startDraftBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
 	return s.startBatch(ctx, in, ops.BatchRun)
 }
 

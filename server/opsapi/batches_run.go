@@ -85,13 +85,13 @@ func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []o
 	if err := g.Wait(); err != nil {
 		return nil, err
 	}
-	skipSecondSeats(items, acts)
+	skipDoubleSignatures(items, acts)
 	return items, nil
 }
 
 // skipDoubleSignatures marks as skipped all but the first transfer in each 会签 round, since the new holder may not sign twice.
 // acts[i] is the prepared action of items[i].
-func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
+func skipDoubleSignatures(items []ops.BatchItem, acts []cases.Prepared) {
 	given := map[string]bool{}
 	for i, a := range acts {
 		if items[i].State != ops.ItemPlanned || a.Command.Action != procedure.ActTransfer {
@@ -200,10 +200,10 @@ func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.Batch
 	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
 		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
 	}
-	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who.InActivePost()), "", nil
+	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: b.Runner, Key: itemIdempotencyKey(b.ID, item)}), who.InActivePost()), "", nil
 }
 
-func itemKey(batch string, item ops.BatchItem) string {
+func itemIdempotencyKey(batch string, item ops.BatchItem) string {
 	return idempotency.SubKey(batch, item.Number+"\n"+item.Task)
 }
 

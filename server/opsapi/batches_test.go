@@ -20,7 +20,7 @@ func TestABatchGivesAwayOneSeatOfARound(t *testing.T) {
 		items = append(items, ops.BatchItem{State: ops.ItemPlanned})
 		acts = append(acts, cases.Prepared{Task: &task, Command: procedure.Command{Action: procedure.ActTransfer, Target: &procedure.Holder{User: "director"}}})
 	}
-	skipSecondSeats(items, acts)
+	skipDoubleSignatures(items, acts)
 	for i, item := range items {
 		require.Equal(t, i == 1, item.State == ops.ItemSkipped, i)
 	}

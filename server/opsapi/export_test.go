@@ -20,7 +20,7 @@ const (
 var (
 	Batched          = batchableRepairs
 	ErrDelivered     = errDelivered
-	MachineIncidents = machineIncidents
+	MachineIncidents = technicalIncidentConditions
 	Weigh            = verdictOf
 )
 

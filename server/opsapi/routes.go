@@ -52,7 +52,7 @@ func (s *Service) routes() []rest.Route {
 			Described("plan 是预演，text 是结果。skipped 是选定时或轮到时不能办，failed 是系统出错。"),
 		rest.Post("/batches/{id}/confirm", "confirmBatch", confirm, "复核一批处置", rest.Once(s.confirmBatch)).
 			Described("second 的要先由另一位同事复核整批；复核人不能执行。"),
-		rest.Post("/batches/{id}/run", "runBatch", operate, "开始执行", rest.Once(s.runBatch)).
+		rest.Post("/batches/{id}/run", "runBatch", operate, "开始执行", rest.Once(s.startDraftBatch)).
 			Described("每一件都以执行人的名义办理，编号由批号、办件和待办算出，中途被杀再来一遍也只做一次。执行人离开岗位，这一批自动停止。"),
 		rest.Post("/batches/{id}/stop", "stopBatch", operate, "停止执行", rest.Once(s.stopBatch)),
 		rest.Post("/batches/{id}/resume", "resumeBatch", operate, "继续执行", rest.Once(s.resumeBatch)),

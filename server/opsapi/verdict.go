@@ -33,7 +33,7 @@ func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict
 		all = append(all, t.Condition)
 	}
 	if h.Database.Error == "" { // without the database the checks cannot run
-		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, machineIncidents)}
+		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, technicalIncidentConditions)}
 		for _, check := range append(own, s.Checks...) {
 			found, _ := queryComponent(ctx, s, check.What, check.Run)
 			if found == nil {
@@ -100,7 +100,7 @@ func (v RunsView) conditions() []module.Condition {
 }
 
 // technicalIncidentConditions returns a line of the health page for each technical kind of incident that has unresolved ones.
-func machineIncidents(c ops.Counts) []module.Condition {
+func technicalIncidentConditions(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {
 		if k.Count == 0 || !k.Kind.IsTechnical() {

@@ -192,7 +192,7 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 }
 
 // suggestRegisterNames returns the row names of a register that match the typed text, from the districts of the user's posts.
-func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
+func (s *Service) suggestRegisterNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
 	all, reader := []string{}, registerReader(access.From(ctx))
 	for _, who := range access.From(ctx).InEachPost() {
 		names, err := s.Registers.RegisterNames(ctx, reader, who.District, who.Active.Unit, in.Register, in.Text)

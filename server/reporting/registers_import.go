@@ -149,7 +149,7 @@ func (s *Service) getRegisterTemplate(ctx context.Context, in *RegisterTargetCho
 
 // compareUpload reports how an uploaded file differs from the register rows that the session may read, and returns its file name.
 // answers is the JSON of the user's answers to the questions of an earlier report. An empty or oversized file is refused.
-func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string) (registers.Report, string, error) {
+func (s *Service) compareUpload(ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string) (registers.Report, string, error) {
 	upload, err := rest.TableUpload(file, answers, registers.MaxBytes)
 	if err != nil {
 		return registers.Report{}, "", err
@@ -188,7 +188,7 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 		return nil, err
 	}
 	form := in.RawBody.Data()
-	report, _, err := s.readRegister(ctx, t, r, form.File, form.Answers)
+	report, _, err := s.compareUpload(ctx, t, r, form.File, form.Answers)
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +210,7 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 	if err != nil {
 		return nil, err
 	}
-	report, name, err := s.readRegister(ctx, t, r, form.File, form.Answers)
+	report, name, err := s.compareUpload(ctx, t, r, form.File, form.Answers)
 	switch open := table.CountUnanswered(report.Questions); {
 	case err != nil:
 		return nil, err

@@ -57,7 +57,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 		for _, stage := range k.Stages {
 			stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, "合计", stage.Limit}, stage.Figures.cells()...))
 			for _, u := range stage.Units {
-				stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, u.fullName(), stage.Limit}, u.Figures.cells()...))
+				stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, u.nameWithStreet(), stage.Limit}, u.Figures.cells()...))
 			}
 		}
 	}
@@ -67,7 +67,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 	}
 	units := table.Sheet{Name: "单位", Texts: []float64{28}, Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...)}
 	for _, u := range v.Units {
-		units.Rows = append(units.Rows, append([]any{u.fullName(), u.OverdueNow}, u.Figures.cells()...))
+		units.Rows = append(units.Rows, append([]any{u.nameWithStreet(), u.OverdueNow}, u.Figures.cells()...))
 	}
 	waits := table.Sheet{Name: "等待外部", Texts: []float64{28}, Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"}}
 	for _, w := range v.Waits {
@@ -76,7 +76,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 	return []table.Sheet{stages, months, units, waits, about}
 }
 
-func (u UnitFigures) fullName() string {
+func (u UnitFigures) nameWithStreet() string {
 	if u.Above == "" {
 		return u.Name
 	}

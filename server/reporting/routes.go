@@ -22,7 +22,7 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Get("/registers", "registers", access.Sees, "台账", rest.Bind(s.listRegisters)),
 		rest.Get("/registers/rows", "registerRows", access.Sees, "一本台账的各条", rest.Bind(s.listRegisterRows)),
-		rest.Get("/registers/names", "registerNames", access.SignedIn, "填表时提示台账里的名称", rest.Bind(s.registerNames)),
+		rest.Get("/registers/names", "registerNames", access.SignedIn, "填表时提示台账里的名称", rest.Bind(s.suggestRegisterNames)),
 		rest.Get("/registers.xlsx", "registerXLSX", access.Sees, "下载一本台账", rest.Bind(s.registerXLSX)),
 		rest.Get("/registers/targets", "registerTargets", access.SignedIn, "可以导入的台账", rest.Bind(s.listImportTargets)),
 		rest.Get("/registers/template", "registerTemplate", access.Starts, "台账的空表", rest.Bind(s.getRegisterTemplate)),

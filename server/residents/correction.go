@@ -202,7 +202,7 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 		return nil, err
 	}
 	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == b.Task })] // a task is never removed
-	c, err := s.Cases.CorrectAsResident(ctx, desk, task, form)
+	c, err := s.Cases.PrepareResidentCorrection(ctx, desk, task, form)
 	if err == nil && len(papers) > 0 {
 		if err := s.rateLimit(ctx, "correction", maxCorrections); err != nil {
 			return nil, err
@@ -210,7 +210,7 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 		if form, err = s.storeAttachments(ctx, version.Definition, form, papers); err != nil {
 			return nil, err
 		}
-		c, err = s.Cases.CorrectAsResident(ctx, desk, task, form)
+		c, err = s.Cases.PrepareResidentCorrection(ctx, desk, task, form)
 	}
 	if err != nil {
 		return nil, asked.hideStaffFindings(err)

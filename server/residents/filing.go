@@ -202,7 +202,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	if err := requireFirstReport(version.Definition, form); err != nil {
+	if err := refuseReopeningFields(version.Definition, form); err != nil {
 		return nil, err
 	}
 	pictures, err := readPictures(sent.Pictures)
@@ -216,7 +216,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes for the same report.
 	ctx = withResidentCaller(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
-		return s.storeReport(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
+		return s.storePublicFiling(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
 	})
 	if err != nil {
 		return nil, err
@@ -235,7 +235,7 @@ func (s *Service) startCase(ctx context.Context, filing record.Command) {
 
 // storePublicFiling validates and rate-limits a resident's report or application, and stores its files, its tracking code and,
 // last, its filing command, which makes the others reachable. notice is the version of the privacy notice that was shown.
-func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentAttachment,
+func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentAttachment,
 	code string, notice int,
 ) (*record.Command, error) {
 	if p.Retired {

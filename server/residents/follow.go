@@ -149,7 +149,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if err := s.addNotices(ctx, &out, desk); err != nil {
 		return nil, err
 	}
-	if err := s.addLinked(ctx, &out, desk); err != nil {
+	if err := s.addChildCases(ctx, &out, desk); err != nil {
 		return nil, err
 	}
 	if out.Letters, err = s.followedLetters(ctx, desk); err != nil {

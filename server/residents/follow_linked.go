@@ -10,7 +10,7 @@ import (
 
 // addChildCases adds to f's steps the end of each child case, and the public notices and result of a vote or an election.
 // While the case itself has no unfinished task, a running child sets the status sentence.
-func (s *Service) addLinked(ctx context.Context, f *Followed, desk record.Desk) error {
+func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.Desk) error {
 	family, err := s.Cases.Reader.Family(ctx, access.Everything, desk.Case.Number)
 	if family == nil {
 		return err

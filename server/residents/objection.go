@@ -140,7 +140,7 @@ func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
 }
 
 // refuseReopeningFields refuses a new form that contains a field which only the reopening of a case may set.
-func requireFirstReport(d *flow.Definition, form []byte) error {
+func refuseReopeningFields(d *flow.Definition, form []byte) error {
 	var fields map[string]json.RawMessage
 	_ = json.Unmarshal(form, &fields) // the intake refuses one that cannot be read
 	for name := range fields {

@@ -65,7 +65,7 @@ func (p Proxies) Client(r *http.Request) string {
 
 // UntrustedLocalProxy returns the peer's address, and whether it is a loopback proxy that forwards without being configured as
 // trusted. A remote proxy needs no warning: nobody can sign in through it.
-func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
+func (p Proxies) UntrustedLocalProxy(r *http.Request) (netip.Addr, bool) {
 	from, _ := Peer(r)
 	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.isTrustedPeer(r)
 }

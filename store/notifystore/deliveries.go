@@ -154,7 +154,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 			return fmt.Errorf("claim deliveries: %w", err)
 		}
 		users := db.Map(rows, func(r deliveryRow) string { return r.UserID })
-		choices, err = s.readRecipients(tx, users)
+		choices, err = s.readChoicesWithContacts(tx, users)
 		return err
 	})
 	if err != nil {
@@ -174,7 +174,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		d.Choice = choices[r.UserID]
 		list = append(list, d)
 	}
-	if list, err = s.refreshLines(ctx, t, list); err != nil {
+	if list, err = s.removeEndedLines(ctx, t, list); err != nil {
 		return nil, err
 	}
 	return list, s.fillResidentMobiles(ctx, list)

@@ -34,7 +34,7 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 		return err
 	}
 	m := notify.DigestInput{Now: now, Calendar: cal}
-	if err := s.readItems(ctx, &m); err != nil {
+	if err := s.fillDigestItems(ctx, &m); err != nil {
 		return err
 	}
 	recused, err := readRecused(ctx, caseNumbers(m.Audience()))
@@ -63,7 +63,7 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 // fillDigestItems sets m.Items to what is due or late today, and m.Cases to their cases. It omits an overdue task that ends by silence,
 // which its workflow is about to close after a stop or a jump of the clock. Such a task is listed if it is still open after its
 // red card, because a workflow may open a stage on other terms than it declares.
-func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err error) {
+func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput) (err error) {
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 
 // removeEndedLines renders claimed deliveries again without the listed tasks and incidents that have ended, and returns those to send.
 // It stores as dropped each delivery with no line left, and each digest whose day or week is over.
-func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
+func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
 	var listing []notify.Message
 	for _, d := range claimed {
 		if len(d.Message.Lines) > 0 {

@@ -128,10 +128,10 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 			users = append(users, m.To.User)
 		}
 	}
-	if f.choices, err = r.readRecipients(tx, users); err != nil {
+	if f.choices, err = r.readChoicesWithContacts(tx, users); err != nil {
 		return err
 	}
-	if f.plans, err = readRoutes(tx, messages); err != nil {
+	if f.plans, err = readPlansByUnit(tx, messages); err != nil {
 		return err
 	}
 	if f.ended, err = readEndedIDs(tx, messages); err != nil {

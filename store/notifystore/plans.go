@@ -96,10 +96,10 @@ func describeRoute(r notify.Route) string {
 
 // Recipients returns, by login, the notification preferences of some users, with the addresses of their accounts filled in.
 func (r *Reader) Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error) {
-	return r.readRecipients(r.db.Read(ctx), users)
+	return r.readChoicesWithContacts(r.db.Read(ctx), users)
 }
 
-func (r *Reader) readRecipients(tx *gorm.DB, users []string) (map[string]notify.Choice, error) {
+func (r *Reader) readChoicesWithContacts(tx *gorm.DB, users []string) (map[string]notify.Choice, error) {
 	if len(users) == 0 {
 		return nil, nil
 	}
@@ -123,7 +123,7 @@ func (r *Reader) readRecipients(tx *gorm.DB, users []string) (map[string]notify.
 }
 
 // readPlansByUnit returns, by unit code, the channel plan of each unit that the messages address, or nil if no area has a plan.
-func readRoutes(tx *gorm.DB, messages []notify.Message) (map[string]notify.Plan, error) {
+func readPlansByUnit(tx *gorm.DB, messages []notify.Message) (map[string]notify.Plan, error) {
 	plans, err := readPlans(tx)
 	if err != nil || len(plans) == 0 {
 		return nil, err

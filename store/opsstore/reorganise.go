@@ -11,7 +11,7 @@ import (
 )
 
 // MoveProposalsAndBatches updates the area paths of all proposals and batches of the moved units, pending or not.
-func MovePending(o *store.Reorganiser) error {
+func MoveProposalsAndBatches(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		for _, table := range []string{"proposals", "batches"} {
 			if err := o.TX.Table(table).Where("area = ?", o.Before[code].Path).Update("area", o.After[code].Path).Error; err != nil {

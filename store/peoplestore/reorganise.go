@@ -19,7 +19,7 @@ func unendedPosts(o *store.Reorganiser, units any) ([]postRow, error) {
 	return posts, db.ErrorOf(result, "read the posts")
 }
 
-func (p postRow) title() string { return p.UserName + "（" + p.RoleName + "）" }
+func (p postRow) holderAndRole() string { return p.UserName + "（" + p.RoleName + "）" }
 
 // covers reports whether the post p gives the holder of q the same role for all of q's remaining term.
 func (p postRow) covers(q postRow, today string) bool {
@@ -43,8 +43,8 @@ func MergePosts(o *store.Reorganiser) error {
 		column, value := "unit", o.To
 		if slices.ContainsFunc(there, func(q postRow) bool { return q.covers(p, o.Day.String()) }) {
 			column, value = "to_day", o.Day.AddDays(-1).String()
-		} else if p.UserID != nil && !slices.Contains(moved, p.title()) { // a custom post has a row for each duty
-			moved = append(moved, p.title())
+		} else if p.UserID != nil && !slices.Contains(moved, p.holderAndRole()) { // a custom post has a row for each duty
+			moved = append(moved, p.holderAndRole())
 		}
 		if err := o.TX.Model(&postRow{}).Where("id = ?", p.ID).Update(column, value).Error; err != nil {
 			return fmt.Errorf("move the post: %w", err)
@@ -105,14 +105,14 @@ func JoinPosts(o *store.Reorganiser) error {
 		switch {
 		case p.UserID == nil || !slices.Contains(o.Moved, p.Unit) || !role.IsDistrictRole():
 		case !slices.Contains(procedure.SeparatedRoles(), role):
-			staying = append(staying, p.title())
+			staying = append(staying, p.holderAndRole())
 		case !slices.ContainsFunc(posts, replaces):
-			officers = append(officers, p.title())
+			officers = append(officers, p.holderAndRole())
 			if err := widenTrust(o, *p.UserID); err != nil {
 				return err
 			}
 		default:
-			ended = append(ended, p.title())
+			ended = append(ended, p.holderAndRole())
 			if err := endPost(o.TX, p.ID, o.Day.AddDays(-1).String()); err != nil {
 				return err
 			}

@@ -50,7 +50,7 @@ func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record
 // reorganisationSteps returns the functions that adapt the data to a move or merge, in the order in which their effects are shown.
 func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorganiser) error {
 	steps := []func(*store.Reorganiser) error{
-		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MovePending, peoplestore.MoveTrust,
+		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MoveProposalsAndBatches, peoplestore.MoveTrust,
 	}
 	switch {
 	case o.Merge:

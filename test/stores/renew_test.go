@@ -111,10 +111,10 @@ func testRenewed(t *testing.T, b bundle) {
 	for text, table := range ciphertexts(t, b) {
 		require.Empty(t, before[text], "a column of %s is not declared", table)
 	}
-	b.Unlock(seal.Only(next))
+	b.Unlock(seal.SingleKeyRing(next))
 	require.Equal(t, want, read())
 
-	b.Unlock(seal.Only(seal.Key{43}))
+	b.Unlock(seal.SingleKeyRing(seal.Key{43}))
 	unreadable, err := b.EncryptedColumns()[0].Rewrite(ctx, b.DB(), nil)
 	require.NoError(t, err)
 	require.Equal(t, rolls.Tally{Unreadable: 1}, unreadable)

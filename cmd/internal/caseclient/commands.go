@@ -30,18 +30,18 @@ type options struct {
 
 // Command returns `case` with its subcommands.
 func Command(getenv func(string) string) *cobra.Command {
-	return newCommand(&options{getenv: getenv, pause: time.Second})
+	return newCaseCommand(&options{getenv: getenv, pause: time.Second})
 }
 
-func newCommand(o *options) *cobra.Command {
+func newCaseCommand(o *options) *cobra.Command {
 	c := &cobra.Command{Use: "case", Short: "用对接系统的令牌发起、查看办件",
 		Long: "用对接系统的令牌发起、查看办件。\n服务器的地址取自 --server 或者环境变量 " + serverVariable + "；令牌取自 --token-file、" + tokenVariable + " 或者 " +
 			tokenVariable + "_FILE 指向的文件。"}
-	c.AddCommand(startCommand(o), listCommand(o), showCommand(o), watchCommand(o))
+	c.AddCommand(startCaseCommand(o), listCasesCommand(o), showCaseCommand(o), watchCaseOrFeedCommand(o))
 	return c
 }
 
-func (o *options) addFlags(c *cobra.Command) *cobra.Command {
+func (o *options) addCommonFlags(c *cobra.Command) *cobra.Command {
 	c.Flags().StringVar(&o.server, "server", "", "服务器的地址，可以带子路径；不写则用 "+serverVariable)
 	c.Flags().StringVar(&o.tokenFile, "token-file", "", "存着令牌的文件；不写则用 "+tokenVariable)
 	c.Flags().BoolVar(&o.allowHTTP, "allow-http", false, "允许把令牌不加密地发给别的机器")
@@ -81,7 +81,7 @@ func casePath(typed string) (string, error) {
 
 const maxPage = 200
 
-func listCommand(o *options) *cobra.Command {
+func listCasesCommand(o *options) *cobra.Command {
 	var kind, text string
 	var open, closed bool
 	var limit int
@@ -128,11 +128,11 @@ func listCommand(o *options) *cobra.Command {
 	c.Flags().BoolVar(&open, "open", false, "只列在办的")
 	c.Flags().BoolVar(&closed, "closed", false, "只列已结束的")
 	c.Flags().IntVar(&limit, "limit", 50, "至多列多少件；0 是全部")
-	return o.addFlags(c)
+	return o.addCommonFlags(c)
 }
 
-func showCommand(o *options) *cobra.Command {
-	return o.addFlags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: argumentRange(1, 1),
+func showCaseCommand(o *options) *cobra.Command {
+	return o.addCommonFlags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			path, err := casePath(args[0])
 			if err != nil {

@@ -36,7 +36,7 @@ func newShell(t *testing.T, token string, h http.HandlerFunc) shell {
 
 func (s shell) run(stdin string, args ...string) (string, error) {
 	var out strings.Builder
-	c := newCommand(&options{getenv: func(name string) string { return s.env[name] }, pause: time.Millisecond})
+	c := newCaseCommand(&options{getenv: func(name string) string { return s.env[name] }, pause: time.Millisecond})
 	c.SilenceUsage, c.SilenceErrors = true, true
 	c.SetArgs(args)
 	c.SetIn(strings.NewReader(stdin))
@@ -163,7 +163,7 @@ func FuzzParseForm(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		form, err := parseForm(text)
+		form, err := parseJSONForm(text)
 		require.NotEqual(t, form == nil, err == nil)
 	})
 }

@@ -32,12 +32,12 @@ const (
 	maxConfirmationPolls = 30
 )
 
-func startCommand(o *options) *cobra.Command {
+func startCaseCommand(o *options) *cobra.Command {
 	var formFile, reference string
 	var files, papers []string
 	c := &cobra.Command{Use: "start <事项代码>", Short: "发起一个办件", Args: argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
-			form, err := readForm(formFile, c.InOrStdin())
+			form, err := readFormFromFileOrStdin(formFile, c.InOrStdin())
 			if err != nil {
 				return err
 			}
@@ -65,10 +65,10 @@ func startCommand(o *options) *cobra.Command {
 	c.Flags().StringVar(&reference, "reference", "", "这件事在您的系统里的编号；同一个编号只发起一次")
 	c.Flags().StringArrayVar(&files, "file", nil, "附件；可以写多次")
 	c.Flags().StringArrayVar(&papers, "paper", nil, "申请表里材料栏目的文件，写作 栏目=文件；可以写多次")
-	return o.addFlags(c)
+	return o.addCommonFlags(c)
 }
 
-func readForm(name string, stdin io.Reader) (map[string]json.RawMessage, error) {
+func readFormFromFileOrStdin(name string, stdin io.Reader) (map[string]json.RawMessage, error) {
 	if name == "" {
 		return nil, errors.New("请用 --form 给出申请表的 JSON 文件；- 是标准输入")
 	}
@@ -84,10 +84,10 @@ func readForm(name string, stdin io.Reader) (map[string]json.RawMessage, error) 
 	if err != nil {
 		return nil, fmt.Errorf("申请表读不了：%w", err)
 	}
-	return parseForm(text)
+	return parseJSONForm(text)
 }
 
-func parseForm(text []byte) (form map[string]json.RawMessage, _ error) {
+func parseJSONForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	text = bytes.TrimPrefix(text, []byte(byteOrderMark))
 	switch {
 	case len(text) > maxForm:

@@ -21,7 +21,7 @@ import (
 	"gongzhi/procedure"
 )
 
-func watchCommand(o *options) *cobra.Command {
+func watchCaseOrFeedCommand(o *options) *cobra.Command {
 	var after, cursorFile string
 	var every, timeout time.Duration
 	c := &cobra.Command{Use: "watch [办件编号]", Short: "跟着一个办件直到结束；不给编号则一直列出新的事件", Args: argumentRange(0, 1),
@@ -61,7 +61,7 @@ func watchCommand(o *options) *cobra.Command {
 	c.Flags().StringVar(&cursorFile, "cursor-file", "", "把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
 	c.Flags().DurationVar(&every, "every", 2*time.Second, "隔多久问一次")
 	c.Flags().DurationVar(&timeout, "timeout", 0, "至多等多久，如 30m；0 是一直等")
-	return o.addFlags(c)
+	return o.addCommonFlags(c)
 }
 
 type watcher struct {

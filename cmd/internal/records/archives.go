@@ -15,7 +15,7 @@ import (
 
 // Neither command opens a database: the file is all they need.
 
-func archiveCommand() *cobra.Command {
+func verifyArchiveCommand() *cobra.Command {
 	var key string
 	c := &cobra.Command{Use: "archive FILE.zip", Short: "核验一件办件的档案", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -34,7 +34,7 @@ func archiveCommand() *cobra.Command {
 	return c
 }
 
-func blackOutCommand() *cobra.Command {
+func redactArchiveCommand() *cobra.Command {
 	var keep []string
 	c := &cobra.Command{Use: "black-out FILE.zip NEW.zip [WORD…]", Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效", Args: cobra.MinimumNArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {

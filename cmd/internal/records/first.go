@@ -64,23 +64,23 @@ func validateLikeAPI(in any) error {
 	return errors.New(strings.Join(all, "；"))
 }
 
-func userCommand(url string) *cobra.Command {
+func userAccountCommand(url string) *cobra.Command {
 	user := &cobra.Command{Use: "user", Short: "账号（首个管理员由此建立）"}
 	d := database{known: url}
 	var unit, role string
-	add := d.addFlags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
+	add := d.addDatabaseFlags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
 			})
 		}})
 	add.Flags().StringVar(&unit, "unit", "", "单位编码")
-	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+listRoles())
+	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+formatRoleList())
 	user.AddCommand(add)
 	return user
 }
 
-func listRoles() string {
+func formatRoleList() string {
 	var all []string
 	for _, r := range procedure.Roles() {
 		all = append(all, fmt.Sprintf("%s（%s）", r, r.Title()))
@@ -91,7 +91,7 @@ func listRoles() string {
 // addUser creates an account with a post and returns the message to print. It validates role and unit before it reads the password.
 func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
-		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, listRoles())
+		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, formatRoleList())
 	}
 	if unit == "" {
 		return "", errors.New("请用 --unit 写明单位编码")
@@ -132,7 +132,7 @@ func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string,
 func unitCommand(url string) *cobra.Command {
 	d := database{known: url}
 	unit := &cobra.Command{Use: "unit", Short: "单位"}
-	unit.AddCommand(d.addFlags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
+	unit.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
 		RunE: func(c *cobra.Command, args []string) error {
 			in := admin.NewUnit{Code: args[0], Name: args[1], Level: procedure.Level(args[2])}
 			if len(args) == 4 {

@@ -25,10 +25,10 @@ func (d *database) loadSettings() (config.Config, error) {
 	return cfg, err
 }
 
-func keyCommand(url string) *cobra.Command {
+func encryptionKeyCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var yes bool
-	giveUp := d.addFlags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
+	giveUp := d.addDatabaseFlags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
 			if err != nil {
@@ -46,14 +46,14 @@ func keyCommand(url string) *cobra.Command {
 		}})
 	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
 	key := &cobra.Command{Use: "key", Short: "密钥"}
-	key.AddCommand(giveUp, retireCommand(url))
+	key.AddCommand(giveUp, retireOldKeysCommand(url))
 	return key
 }
 
-func retireCommand(url string) *cobra.Command {
+func retireOldKeysCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var dry bool
-	retire := d.addFlags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
+	retire := d.addDatabaseFlags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
 			if err != nil {

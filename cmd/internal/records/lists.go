@@ -24,13 +24,13 @@ import (
 // listCommand returns the commands that export and import a district's list of community work, as the page 清单 does.
 func listCommand(url string) *cobra.Command {
 	list := &cobra.Command{Use: "list", Short: "社区工作清单：下载表格、核对差别、导入"}
-	list.AddCommand(tableCommand(url), importCommand(url))
+	list.AddCommand(exportListCommand(url), importListCommand(url))
 	return list
 }
 
-func tableCommand(url string) *cobra.Command {
+func exportListCommand(url string) *cobra.Command {
 	d, district := database{known: url}, ""
-	c := d.addFlags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				current, err := loadListInForce(c.Context(), s, district)
@@ -51,12 +51,12 @@ func tableCommand(url string) *cobra.Command {
 	return c
 }
 
-func importCommand(url string) *cobra.Command {
+func importListCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var district, why string
 	var yes bool
 	answers := map[string]int{}
-	c := d.addFlags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], lists.MaxBytes)
 			if err != nil {

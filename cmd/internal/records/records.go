@@ -25,8 +25,8 @@ import (
 
 // Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the folder of --data.
 func Commands(url string) []*cobra.Command {
-	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
-		blackOutCommand(), keyCommand(url)}
+	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userAccountCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
+		redactArchiveCommand(), encryptionKeyCommand(url)}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.
@@ -37,7 +37,7 @@ type database struct {
 	cfg       config.Config // set by withStore
 }
 
-func (d *database) addFlags(c *cobra.Command) *cobra.Command {
+func (d *database) addDatabaseFlags(c *cobra.Command) *cobra.Command {
 	c.Flags().StringVar(&d.data, "data", "./data", "数据目录")
 	c.Flags().StringVar(&d.url, "database", "", "数据库地址（代替 --data）：postgres://… 或 sqlite:/…")
 	return c
@@ -73,7 +73,7 @@ func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 
 func migrateCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.addFlags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
+	return d.addDatabaseFlags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			url, err := d.address()
 			if err != nil {
@@ -89,7 +89,7 @@ func migrateCommand(url string) *cobra.Command {
 
 func rebuildCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.addFlags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
+	return d.addDatabaseFlags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				r, err := s.Rebuild(c.Context())
@@ -102,7 +102,7 @@ func rebuildCommand(url string) *cobra.Command {
 func verifyCommand(url string) *cobra.Command {
 	d := database{known: url, verifies: true}
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
-	verify.AddCommand(d.addFlags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withUnlockedStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
@@ -112,7 +112,7 @@ func verifyCommand(url string) *cobra.Command {
 				return printVerification(c.OutOrStdout(), "办件 "+v.Case, v)
 			})
 		}}))
-	verify.AddCommand(d.addFlags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyAuditLog(c.Context())
@@ -122,9 +122,9 @@ func verifyCommand(url string) *cobra.Command {
 				return printVerification(c.OutOrStdout(), "管理记录", v)
 			})
 		}}))
-	verify.AddCommand(d.addFlags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
-	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand(), archiveCommand())
+	verify.AddCommand(voteCommand(), checkpointCommand(), verifyReceiptCommand(), verifyArchiveCommand())
 	return verify
 }
 

@@ -29,5 +29,5 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 		c.Args, c.RunE = cobra.ExactArgs(2), run
 		c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")
 	}
-	return []*cobra.Command{d.addFlags(move), d.addFlags(merge)}
+	return []*cobra.Command{d.addDatabaseFlags(move), d.addDatabaseFlags(merge)}
 }

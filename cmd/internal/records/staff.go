@@ -28,7 +28,7 @@ func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
 	d, passwords, yes := database{known: url}, "", false
 	answers := map[string]int{}
-	c := d.addFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
 			if err != nil {

@@ -149,7 +149,7 @@ func printComparison(out io.Writer, r verify.Comparison, asJSON bool) error {
 	return nil
 }
 
-func receiptCommand() *cobra.Command {
+func verifyReceiptCommand() *cobra.Command {
 	var key string
 	var asJSON bool
 	c := &cobra.Command{Use: "receipt FILE", Short: "核验一张回执：这张票是否在签过名的账本里", Args: cobra.ExactArgs(1),
@@ -282,7 +282,7 @@ func formatThreshold(t verify.Result) string {
 	who := map[string]string{"all": "全体", "participants": "参与表决", "yes": "同意"}
 	of, number := "人数", func(n int64) string { return fmt.Sprint(n) }
 	if t.Measure == "area" {
-		of, number = "面积", formatSquareMetres
+		of, number = "面积", formatHundredthsAsSquareMetres
 	}
 	ratio := fmt.Sprintf("%d/%d 以上", t.Num, t.Den)
 	if t.Strict {
@@ -300,10 +300,12 @@ func formatWeight(w verify.Weight) string {
 	if w.Area == 0 {
 		return fmt.Sprintf("%d", w.Heads)
 	}
-	return fmt.Sprintf("%d 人、%s 平方米", w.Heads, formatSquareMetres(w.Area))
+	return fmt.Sprintf("%d 人、%s 平方米", w.Heads, formatHundredthsAsSquareMetres(w.Area))
 }
 
-func formatSquareMetres(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
+func formatHundredthsAsSquareMetres(area int64) string {
+	return fmt.Sprintf("%d.%02d", area/100, area%100)
+}
 
 func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	if asJSON {

@@ -120,9 +120,9 @@ func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 	var root []byte
 	var text []rune
 	switch {
-	case IsAttachment(name) && attachment != nil && n.isReadable():
+	case IsAttachment(name) && attachment != nil && n.isUnredacted():
 		root, size, err = attachment.hash(n.Seed)
-	case IsAttachment(name) && attachment == nil && n.isRedacted():
+	case IsAttachment(name) && attachment == nil && n.isFullyRedacted():
 		root = n.Hash
 	case IsAttachment(name) || !there || !utf8.Valid(content):
 		err = errProof

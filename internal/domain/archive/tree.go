@@ -37,16 +37,16 @@ func taggedHash(of byte, a, b []byte) []byte {
 	return h[:]
 }
 
-func (n node) isReadable() bool {
+func (n node) isUnredacted() bool {
 	return len(n.Seed) == sha256.Size && n.Hash == nil && n.Halves == nil
 }
-func (n node) isRedacted() bool {
+func (n node) isFullyRedacted() bool {
 	return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil
 }
 
 // halves returns the node's two children, or nil if it is fully redacted. An unredacted node derives them from its seed.
 func (n node) halves() []node {
-	if n.isReadable() {
+	if n.isUnredacted() {
 		return []node{{Seed: taggedHash(ofFirstSeed, n.Seed, nil)}, {Seed: taggedHash(ofSecondSeed, n.Seed, nil)}}
 	}
 	return n.Halves
@@ -59,9 +59,9 @@ func isAllBlack(text []rune) bool {
 // rootHash returns the Merkle root of a text, or errProof if the node does not match its redactions.
 func (n node) rootHash(text []rune) ([]byte, error) {
 	switch {
-	case n.isRedacted() && isAllBlack(text):
+	case n.isFullyRedacted() && isAllBlack(text):
 		return n.Hash, nil
-	case n.isReadable() && len(text) <= 1:
+	case n.isUnredacted() && len(text) <= 1:
 		return taggedHash(ofLetter, n.Seed, []byte(string(text))), nil
 	}
 	halves, middle := n.halves(), len(text)/2

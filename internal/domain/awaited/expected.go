@@ -30,7 +30,7 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 }
 
 // withDefaultPeriod returns item with its expected day and Basis set from the rule figure key: so many working days after Since.
-func (p Planner) setExpectedDay(item Item, key string) Item {
+func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
 	item.Basis = procedure.Basis{Text: figure.Source.Article + "：" + figure.Source.Text, Tag: string(figure.Source.Tag)}
@@ -49,7 +49,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if t.Transferred != nil {
 		item.Since = *t.Transferred
 	}
-	item = p.setExpectedDay(item, key)
+	item = p.withDefaultPeriod(item, key)
 	latest := item.Day
 	for _, other := range others {
 		if other.Stage == stage.NoLaterThan && other.Due != nil {
@@ -78,7 +78,7 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item.Title = procedure.WaitSubject(w.For)
 	item.Party = w.Court
 	item.Does = "向" + w.Court + "催问"
-	item = p.setExpectedDay(item, PeriodFigure)
+	item = p.withDefaultPeriod(item, PeriodFigure)
 	item.Basis = w.Basis
 	if w.Until != nil && w.Until.After(item.Due) {
 		item.Day = lastDay(*w.Until)
@@ -95,7 +95,7 @@ func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
 	item.Title = d.Title
 	item.Ground = d.Ground
 	item.Does = "跟进" + procedure.GroundTitle(d.Ground) + "，有了结果就恢复计时"
-	return p.setExpectedDay(item, PeriodFigure)
+	return p.withDefaultPeriod(item, PeriodFigure)
 }
 
 // SuspensionItem returns the item of a suspended case, without a holder.
@@ -104,7 +104,7 @@ func (p Planner) SuspensionItem(c record.Case) Item {
 	item.Cause = fmt.Sprintf("suspended/%s/%d", c.Number, item.Since.Unix())
 	item.Title = "挂起"
 	item.Does = "查清原因，解除挂起"
-	return p.setExpectedDay(item, PeriodFigure)
+	return p.withDefaultPeriod(item, PeriodFigure)
 }
 
 // pausedSince returns the start of the deadline's current pause, or the deadline's own start if it is not paused.

@@ -51,7 +51,7 @@ func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, file
 // the post that filed the case, and the operators (运行监控). If all are vacant it is the post that filed the case.
 func (p Posts) Follower(c record.Case, duty procedure.Role) procedure.Holder {
 	return slices.Concat(p.heldAtOrAbove(duty, c.Unit), p.heldInDistrict(duty, c.Unit), p.heldAtOrAbove(c.InitiatorRole, c.Unit),
-		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.holder(c.InitiatorRole, c.Unit)})[0]
+		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.newHolder(c.InitiatorRole, c.Unit)})[0]
 }
 
 // heldInSeat returns the filled posts that match a seat, searching from a holder's unit or from the unit that filed the case.
@@ -76,7 +76,7 @@ func (p Posts) heldAtOrAbove(role procedure.Role, unit string) []procedure.Holde
 	var found []procedure.Holder
 	for _, code := range slices.Backward(strings.Split(p.units[unit].Path, "/")) {
 		if _, held := slices.BinarySearch(p.held[role], code); held {
-			found = append(found, p.holder(role, code))
+			found = append(found, p.newHolder(role, code))
 		}
 	}
 	return found
@@ -87,13 +87,13 @@ func (p Posts) heldInDistrict(role procedure.Role, unit string) []procedure.Hold
 	var found []procedure.Holder
 	for _, code := range p.held[role] {
 		if p.units[code].District == p.units[unit].District {
-			found = append(found, p.holder(role, code))
+			found = append(found, p.newHolder(role, code))
 		}
 	}
 	return found
 }
 
 // newHolder returns the Holder for a role in a unit, with their display names, whether or not the post is filled.
-func (p Posts) holder(role procedure.Role, unit string) procedure.Holder {
+func (p Posts) newHolder(role procedure.Role, unit string) procedure.Holder {
 	return procedure.Holder{Unit: unit, UnitName: p.units[unit].Name, Role: role, RoleName: role.Title()}
 }

@@ -138,7 +138,7 @@ func (r *reader) readRow(row *table.Row) {
 // findKeywords returns keywords for an item that has none in the file, and why they are invalid. It takes those of the current list.
 // Failing that it takes the user's answer or the words of the title, and adds the item to the report's Wordless.
 func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault string) {
-	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
+	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameKindAndTitle(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
 		return r.current[at].Keywords, ""
 	}
@@ -169,7 +169,7 @@ func checkKeywords(words []string) string {
 	return table.Cell{Text: strings.Join(words, "、")}.WhyUnusable(columns[wordsColumn].limit)
 }
 
-func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
+func sameKindAndTitle(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
 // numberItems gives each unnumbered item its number in the current list, or else a free one. If the file repeats a number (three
 // lists often each begin with 1), it first discards all of the file's numbers, and returns true.
@@ -190,7 +190,7 @@ func (r *reader) numberItems() (again bool) {
 		used[i.No] = true
 	}
 	for _, c := range r.current { // numbers that admitted matters have, and that others had, are not given anew
-		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameItem(i, c) })
+		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameKindAndTitle(i, c) })
 		if at >= 0 && !used[c.No] {
 			items[at].No = c.No
 		}

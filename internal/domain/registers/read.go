@@ -38,7 +38,7 @@ type reader struct {
 
 // Read reads the rows of a register from a file. answers resolve the questions of an earlier Report.
 func Read(name string, content []byte, answers map[string]string, register Register) (Report, error) {
-	r := &reader{Register: register, layout: register.buildLayout(), directory: newDirectory(register)}
+	r := &reader{Register: register, layout: register.buildLayout(), directory: indexUnitsByName(register)}
 	var err error
 	if r.table, err = table.Read(name, content, r.layout.Spec, answers); err != nil {
 		return Report{}, err

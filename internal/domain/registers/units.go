@@ -40,7 +40,7 @@ type directory struct {
 // shortNameKey returns the lookup key of a unit's name without endings such as 社区 or 办事处.
 func shortNameKey(name string) string { return "~" + unitEnding.ReplaceAllString(foldText(name), "") }
 
-func newDirectory(r Register) directory {
+func indexUnitsByName(r Register) directory {
 	d := directory{own: r.Units[r.Unit], named: map[string][]record.Unit{}}
 	for _, u := range r.Units {
 		for _, key := range slices.Compact([]string{foldText(u.Code), foldText(u.Name), shortNameKey(u.Name)}) {

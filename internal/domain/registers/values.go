@@ -55,7 +55,7 @@ func (r *reader) parseValue(f *flow.Field, cell table.Cell) (value any, shown, w
 		return u.Code, u.Name, why
 	case procedure.FieldUnits:
 		var codes, names []string
-		for _, name := range splitEntries(cell.Text) {
+		for _, name := range splitAtSeparators(cell.Text) {
 			u, why := r.directory.find(name, f.Level)
 			if why != "" {
 				return nil, "", why
@@ -69,7 +69,7 @@ func (r *reader) parseValue(f *flow.Field, cell table.Cell) (value any, shown, w
 	return cell.Text, cell.Text, ""
 }
 
-func splitEntries(text string) []string {
+func splitAtSeparators(text string) []string {
 	return slices.DeleteFunc(separators.Split(text, -1), func(part string) bool { return part == "" })
 }
 
@@ -96,10 +96,10 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 
 // parseChoices returns the titles of the choices that a cell lists. A title may itself contain a separator, so the longest match wins.
 func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
-	for rest := splitEntries(text); len(rest) > 0; {
+	for rest := splitAtSeparators(text); len(rest) > 0; {
 		title, length := "", 0
 		for _, c := range f.Choices {
-			own := splitEntries(c.Title)
+			own := splitAtSeparators(c.Title)
 			if len(own) > length && len(own) <= len(rest) && foldText(strings.Join(own, ",")) == foldText(strings.Join(rest[:len(own)], ",")) {
 				title, length = c.Title, len(own)
 			}
@@ -118,7 +118,7 @@ func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 // pickPhone returns the first number of a cell that the form accepts, or "". A bad number gets a note and rejects no row.
 func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
-	candidates := slices.Concat([]string{whole}, splitEntries(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
+	candidates := slices.Concat([]string{whole}, splitAtSeparators(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
 	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 { // two numbers, which the form would take for a long one
 		candidates = candidates[1:]
 		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })

@@ -54,7 +54,7 @@ func (c *checker) checkPurchase() {
 		case e.isAnswer("signed", procedure.Submit) && award != nil:
 			for _, l := range c.Challenges {
 				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
-					c.report("purchase.challenge", e, "%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
+					c.addFinding("purchase.challenge", e, "%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
 				}
 			}
 		}
@@ -70,10 +70,10 @@ func (c *checker) checkAward(notice entry, round int) {
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
 	winners := c.findWinners(notice, f.Offers)
 	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o bid) bool { return !o.Void }) {
-		c.report("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
+		c.addFinding("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
 	}
 	if least := minValid[f.Channel]; len(valid) < least.n {
-		c.report("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）", len(valid), least.n, least.basis)
+		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）", len(valid), least.n, least.basis)
 	}
 	if c.SealedPrices == nil || f.Channel != "tender" && f.Channel != "below_limit" { // by other channels a last offer may differ
 		return
@@ -81,7 +81,7 @@ func (c *checker) checkAward(notice entry, round int) {
 	sealed := c.SealedPrices(round)
 	for _, o := range valid {
 		if prices := sealed[cmp.Or(o.Code, o.Name)]; len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
-			c.report("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
+			c.addFinding("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}
 }

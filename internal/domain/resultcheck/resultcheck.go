@@ -62,7 +62,7 @@ type checker struct {
 	err      error
 }
 
-func (c *checker) report(code string, at entry, format string, args ...any) {
+func (c *checker) addFinding(code string, at entry, format string, args ...any) {
 	c.findings = append(c.findings, Finding{code, at.Seq, fmt.Sprintf(format, args...)})
 }
 
@@ -123,7 +123,7 @@ func (c *checker) checkSelfApproval() {
 	for _, e := range c.entries {
 		own := applicant.User != "" && (e.Actor.User == applicant.User || e.Actor.For == applicant.User)
 		if e.Type == procedure.TaskAnswered && own && c.Judges(e.Stage) {
-			c.report("self_approval", e, "申请人%s自己办理了「%s」，没有回避", applicant.Name, e.Title)
+			c.addFinding("self_approval", e, "申请人%s自己办理了「%s」，没有回避", applicant.Name, e.Title)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func (h Homes) Compare() {
 			homes[at] = d
 		}
 	}
-	h.compareJoined()
+	h.rejectJoinedDuplicates()
 	h.compareStairs()
 	h.compareShorter(homes)
 }
@@ -107,7 +107,7 @@ func (h Homes) NameBuildings() {
 }
 
 // rejectJoinedDuplicates rejects the later of two rows that list the same room, one as part of a combined home: 102 and 101/102.
-func (h Homes) compareJoined() {
+func (h Homes) rejectJoinedDuplicates() {
 	type part struct {
 		*Home
 		index int

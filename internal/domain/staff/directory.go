@@ -67,7 +67,7 @@ const maxDirectoryRows = 2990
 // FromDirectory converts the directory of 企业微信 or 钉钉 into a staff table to import, matching its people with existing units and
 // accounts. People who cannot be matched go into a second table.
 func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
-	d := newDirectory(known)
+	d := indexKnownStaff(known)
 	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
 	people := mergeByAccount(listed)
 	out.People, out.Missing = len(people), d.findMissingAccounts(people)
@@ -110,7 +110,7 @@ func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 	return out, err
 }
 
-func newDirectory(known Known) *directory {
+func indexKnownStaff(known Known) *directory {
 	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, loginByAccount: map[string]string{}, newLogins: map[string]bool{}}
 	for _, u := range known.Units {
 		if u.Level == procedure.District && strings.HasPrefix(u.Path, known.Area) {

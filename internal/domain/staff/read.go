@@ -47,7 +47,7 @@ type placedRow struct {
 // Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores nothing.
 // answers resolve the questions of an earlier Report.
 func Read(name string, content []byte, answers map[string]string, known Known) (Report, error) {
-	t, err := table.Read(name, content, spec(), answers)
+	t, err := table.Read(name, content, staffTableSpec(), answers)
 	if err != nil {
 		return Report{}, err
 	}

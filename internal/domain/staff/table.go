@@ -30,7 +30,7 @@ const (
 	personWorkplace
 )
 
-func spec() table.Spec {
+func staffTableSpec() table.Spec {
 	return table.Spec{Name: "人员表", Code: "staff", Subject: personName, Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
 		unitName: {Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "部门"}, Kind: table.Label, Max: 80, Required: true, PerSheet: true, Sparse: true,
 			Note: "一行写一个人的岗位；只建单位的，姓名以后的各栏空着。", Example: "银杏社区"},
@@ -73,7 +73,7 @@ func Template(custom ...string) ([]byte, error) {
 			roles = longer
 		}
 	}
-	s := spec()
+	s := staffTableSpec()
 	s.Columns[postRoles].Words = roles
 	return table.Template(s, "xlsx")
 }

@@ -97,7 +97,7 @@ func (f *finder) readSections(b *block, column int) {
 		case meaning != "":
 			word = meaning
 		case needed:
-			choices := c.choices()
+			choices := c.wordsAsChoices()
 			if word != "" {
 				choices = append(choices, Choice{Value: together, Label: "只是小标题，同上一段"})
 			}

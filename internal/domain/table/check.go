@@ -177,7 +177,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	answer, _ := t.Ask(Question{
 		Row: row.Number, Column: c.Head, About: "word\n" + text,
 		Text: fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text)),
-		Choices: append(c.choices(), Choice{Value: leaveOut, Label: cmp.Or(c.Labels[""], "这些行不列入")},
+		Choices: append(c.wordsAsChoices(), Choice{Value: leaveOut, Label: cmp.Or(c.Labels[""], "这些行不列入")},
 			Choice{Value: pointOut, Label: "各行不一样，逐行指出来"}),
 	})
 	return answer
@@ -186,12 +186,12 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 // AskBlank asks once which value the empty cells of a Word column mean, and returns it, or the first allowed value until answered.
 func (t *Table) AskBlank(row *Row, column int) string {
 	c := t.spec.Columns[column]
-	answer, _ := t.Ask(Question{Row: row.Number, Column: c.Head, About: "blank", Choices: c.choices(),
+	answer, _ := t.Ask(Question{Row: row.Number, Column: c.Head, About: "blank", Choices: c.wordsAsChoices(),
 		Text: fmt.Sprintf("%s的“%s”空着，别的行写了。空着的各行，算哪一种？", row.At(), c.Head)})
 	return cmp.Or(answer, c.Words[0])
 }
 
-func (c Column) choices() []Choice {
+func (c Column) wordsAsChoices() []Choice {
 	choices := make([]Choice, len(c.Words))
 	for i, w := range c.Words {
 		choices[i] = Choice{Value: w, Label: cmp.Or(c.Labels[w], w)}

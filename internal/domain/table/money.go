@@ -71,7 +71,7 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	if len(units) < 2 {
 		return strings.Join(units, "")
 	}
-	answer, _ := f.Ask(Question{Column: c.Head, About: "unit\n" + b.label, Choices: Column{Words: units}.choices(),
+	answer, _ := f.Ask(Question{Column: c.Head, About: "unit\n" + b.label, Choices: Column{Words: units}.wordsAsChoices(),
 		Text: fmt.Sprintf("表里写着几种单位。“%s”一列的单位是？", c.Head)})
 	return answer
 }

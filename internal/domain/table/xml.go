@@ -44,12 +44,12 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 			if choice == 0 && t.Name.Local == "Choice" {
 				choice = depth
 			}
-			if choice == 0 && !isAlternativeWrapper(t.Name) {
+			if choice == 0 && !isFallbackWrapper(t.Name) {
 				open = append(open, t.Name.Local)
 				err = visit(open, token)
 			}
 		case xml.EndElement:
-			if choice == 0 && !isAlternativeWrapper(t.Name) {
+			if choice == 0 && !isFallbackWrapper(t.Name) {
 				err = visit(open, token)
 				open = open[:len(open)-1]
 			}
@@ -69,7 +69,7 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 }
 
 // isFallbackWrapper reports whether an element is AlternateContent or Fallback, whose tags walkXML skips.
-func isAlternativeWrapper(name xml.Name) bool {
+func isFallbackWrapper(name xml.Name) bool {
 	return name.Local == "AlternateContent" || name.Local == "Fallback"
 }
 

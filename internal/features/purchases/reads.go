@@ -50,7 +50,7 @@ func (r Reads) WithContracts(ctx context.Context, unit string, cases []rules.Bou
 
 // ContractWithVoucher returns the number of the unit's contract that has a payment with the voucher in that year, or "".
 func (r Reads) ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error) {
-	return contracts.WithVoucher(ctx, r, unit, voucher, year)
+	return contracts.ContractWithVoucher(ctx, r, unit, voucher, year)
 }
 
 // OpenedOffers decrypts the offers of a tender's last round. It returns none before that round is opened.

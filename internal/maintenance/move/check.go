@@ -48,13 +48,13 @@ func (m *move) checkSettings() error {
 	return m.cfg.Check(true, true)
 }
 
-func (m *move) keyFile() string { return filepath.Join(m.Dir, datadir.KeyFile) }
+func (m *move) ballotKeyPath() string { return filepath.Join(m.Dir, datadir.KeyFile) }
 
 // errBallotKey returns an error with the cause, and advice on where to find the ballot key for the cluster. It never shows a key.
 func (m *move) errBallotKey(cause string) error {
 	from := "数据目录里没有 ballot.key，所以要用单机设置里的那个 GONGZHI_BALLOT_KEY；那里也没有的，从备份里找回 ballot.key"
-	if _, err := os.Stat(m.keyFile()); err == nil {
-		from = "请把 " + m.keyFile() + " 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
+	if _, err := os.Stat(m.ballotKeyPath()); err == nil {
+		from = "请把 " + m.ballotKeyPath() + " 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
 			"单机的设置里原来就有 GONGZHI_BALLOT_KEY 的，照抄那一项"
 	}
 	return fmt.Errorf("%s。集群必须沿用单机的表决密钥，不能新生成：%s（move.ballot_key）", cause, from)
@@ -67,7 +67,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 		return err
 	}
 	if len(kept) == 0 { // early releases noted no fingerprint before the first vote
-		own, err := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: m.keyFile()})
+		own, err := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: m.ballotKeyPath()})
 		if err == nil && own != nil {
 			_, err = s.InitSetting(ctx, keyring.BallotSetting, own[0])
 		}

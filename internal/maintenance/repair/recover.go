@@ -57,7 +57,7 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 			return err
 		}
 	}
-	switch err := r.recoverAll(ctx); {
+	switch err := r.recoverSelectedCases(ctx); {
 	case ctx.Err() != nil:
 		return errors.New("中断了。再执行一次就接着做，做过的不会重做")
 	case err != nil:
@@ -96,7 +96,7 @@ const (
 	progressEvery = 2 * time.Second
 )
 
-func (r *recoveryRun) recoverAll(ctx context.Context) error {
+func (r *recoveryRun) recoverSelectedCases(ctx context.Context) error {
 	numbers, err := r.selectCases(ctx)
 	if err != nil {
 		return err

@@ -78,16 +78,16 @@ type Clean struct {
 // If decoding would take too much memory, it checks the file's structure instead, and copies only the parts that hold pixels.
 // The orientation of a JPEG is kept.
 func (p Picture) Clean() (Clean, error) {
-	c, err := p.withoutMetadata()
+	c, err := p.reencodeOrStrip()
 	if err == nil && p.format == "jpeg" {
 		c.Content = withOrientation(c.Content, readOrientation(p.content))
 	}
 	return c, err
 }
 
-func (p Picture) withoutMetadata() (Clean, error) {
+func (p Picture) reencodeOrStrip() (Clean, error) {
 	if p.Memory() <= maxDecoded {
-		content, err := p.reencode()
+		content, err := p.reencodeAsJPEG()
 		if p.Memory() > maxDecoded/2 {
 			runtime.GC() // the next picture reuses these pages
 		}
@@ -101,7 +101,7 @@ func (p Picture) withoutMetadata() (Clean, error) {
 	return Clean{content, "jpg", "image/jpeg"}, err
 }
 
-func (p Picture) reencode() ([]byte, error) {
+func (p Picture) reencodeAsJPEG() ([]byte, error) {
 	decoded, _, err := image.Decode(bytes.NewReader(p.content))
 	if err != nil {
 		return nil, ErrUnreadable

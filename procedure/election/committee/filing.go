@@ -55,14 +55,14 @@ func (c Context) CheckFiler(ctx context.Context, r Reads, check *procedure.Check
 	if community == who.Actor.Unit {
 		return nil
 	}
-	above, err := streetHolders(ctx, r, community, who.District, c.Today)
+	above, err := listStreetOfficeHolders(ctx, r, community, who.District, c.Today)
 	if err == nil && !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
 		found.Block("election.community", "community", "这个社区不归您的单位管，请由社区自己或者它所在的街道办理")
 	}
 	return err
 }
 
-func streetHolders(ctx context.Context, r Reads, community, district string, on calendar.Date) ([]procedure.Holder, error) {
+func listStreetOfficeHolders(ctx context.Context, r Reads, community, district string, on calendar.Date) ([]procedure.Holder, error) {
 	return r.Holders(ctx, procedure.HolderQuery{District: district, Communities: []string{community}, Day: on.String(),
 		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}})
 }
@@ -81,7 +81,7 @@ func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer
 		return h, err
 	}
 	h.Community, h.Office = names[0], "街道办事处"
-	above, err := streetHolders(ctx, r, community, who.District, calendar.DateOf(now))
+	above, err := listStreetOfficeHolders(ctx, r, community, who.District, calendar.DateOf(now))
 	if err != nil {
 		return h, err
 	}

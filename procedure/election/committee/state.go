@@ -23,11 +23,11 @@ type State struct {
 
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) error {
+func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	if err := s.State.Apply(m, payload); err != nil {
 		return err
 	}

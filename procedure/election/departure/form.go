@@ -185,7 +185,7 @@ func (f Form) doubt(stage string, c Context) string {
 }
 
 // openDeparturesByMember maps identity.FoldName of each member with an open departure to its case number. It skips the case self.
-func openDepartures(cases []procedure.Filed, self string) (map[string]string, error) {
+func openDeparturesByMember(cases []procedure.Filed, self string) (map[string]string, error) {
 	of := map[string]string{}
 	for _, c := range slices.Backward(cases) {
 		if c.Number == self || !c.State.Open() {

@@ -39,7 +39,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		if err != nil {
 			return procedure.Check{}, err
 		}
-		if against.Running, err = openDepartures(others, who.Case); err != nil {
+		if against.Running, err = openDeparturesByMember(others, who.Case); err != nil {
 			return procedure.Check{}, err
 		}
 	}

@@ -10,7 +10,7 @@ var formerVoidEffects = map[string]VoidEffect{
 }
 
 // fillLegacyVoidEffect derives an empty Voided from the last sentence of Incidents, where earlier releases stored the effect.
-func (t *Tally) readFormerVoidEffect() {
+func (t *Tally) fillLegacyVoidEffect() {
 	if n := len(t.Incidents); n > 0 && t.Voided == "" {
 		t.Voided = formerVoidEffects[t.Incidents[n-1]]
 	}

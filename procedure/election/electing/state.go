@@ -42,7 +42,7 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 			if err := json.Unmarshal(m.Fields, c.Tally); err != nil {
 				return err
 			}
-			c.Tally.readFormerVoidEffect()
+			c.Tally.fillLegacyVoidEffect()
 		}
 		s.Counts = append(s.Counts, c)
 	}

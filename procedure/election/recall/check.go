@@ -146,7 +146,7 @@ func (k *checker) checkPeople() {
 	if len(k.People) == 0 {
 		k.Block("form.required", "people", "请填写被提出罢免的成员")
 	}
-	names := k.names()
+	names := k.memberNames()
 	for i, p := range k.People {
 		switch {
 		case strings.TrimSpace(p.Name) == "" || electing.HasName(names[:i], p.Name):

@@ -52,7 +52,7 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-func (f Form) names() []string {
+func (f Form) memberNames() []string {
 	names := make([]string, len(f.People))
 	for i, p := range f.People {
 		names[i] = p.Name
@@ -64,7 +64,7 @@ func (f Form) names() []string {
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	var parties []procedure.Party
-	for _, name := range f.names() {
+	for _, name := range f.memberNames() {
 		parties = append(parties, procedure.Party{Kind: committee.Concerned, Name: name, Unit: f.Community, Why: "是被提出罢免的成员"})
 	}
 	return parties, err
@@ -90,7 +90,7 @@ func readElection(raw []byte, figures map[string]int64) (rules.Election, []elect
 		return rules.Election{}, nil, err
 	}
 	rule, err := rules.NewElectionRule(figures)
-	return rules.Recall{Mode: f.Mode, Voters: f.Voters, Rule: rule, Members: f.names()}.Ballot(), election.Stations(f.Stations), err
+	return rules.Recall{Mode: f.Mode, Voters: f.Voters, Rule: rule, Members: f.memberNames()}.Ballot(), election.Stations(f.Stations), err
 }
 
 // Facts holds what the workflow decides on: days and numbers, nobody's name.

@@ -117,7 +117,7 @@ func (i intake) listEarlierRecalls(ctx context.Context, community, self string, 
 		if err != nil {
 			return nil, err
 		}
-		e := Earlier{Number: c.Number, People: f.names()}
+		e := Earlier{Number: c.Number, People: f.memberNames()}
 		if !c.State.Open() {
 			if e, err = i.narrowToFailed(ctx, e, figures); err != nil {
 				return nil, err
@@ -181,7 +181,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 		return procedure.Filing{}, "", err
 	}
 	if c.Known() { // others may have left since it was filed
-		facts.Serving = c.CountWithout(form.names()...) + int64(len(form.People))
+		facts.Serving = c.CountWithout(form.memberNames()...) + int64(len(form.People))
 	}
 	rolls, err := committee.RollsOf(ctx, i, i, form.Community)
 	if err != nil {

@@ -105,7 +105,7 @@ func (k *checker) checkFiling() {
 		k.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
 	}
 	k.checkTerm()
-	k.blockOnRuleError("criteria", f.scoring().CheckTable())
+	k.blockOnRuleError("criteria", f.scoringRules().CheckTable())
 }
 
 func (k *checker) checkNeeds() {

@@ -175,7 +175,7 @@ func (f Form) judgeNames() []string {
 	return procedure.Map(f.Judges, func(j Judge) string { return j.Name })
 }
 
-func (f Form) scoring() rules.Scoring {
+func (f Form) scoringRules() rules.Scoring {
 	return rules.Scoring{Channel: rules.Grant, Criteria: purchase.ReadCriteria(f.Criteria)}
 }
 
@@ -199,7 +199,7 @@ func (f Form) rankProposals() ([]rules.Scored, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := f.scoring()
+	s := f.scoringRules()
 	points, err := s.Average(f.judgeNames(), names, sheets)
 	if err != nil {
 		return nil, err

@@ -101,7 +101,7 @@ func listOnlineProposals(ctx context.Context, i Records, f Form, number string) 
 	if err != nil {
 		return nil, err
 	}
-	t := f.tender(s)
+	t := f.toTender(s)
 	at, rounds := map[string]int{}, t.Rounds
 	for n := range rounds {
 		t.Rounds = rounds[:n+1]

@@ -23,7 +23,7 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
 	return blocks.Join(blocks.Text("需求："), f.needRows(), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
-		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), howToApplyRow(filing.Case)), nil
+		purchase.Field("资金来源", f.Source), f.projectDatesRow(), f.scoringLine(pack.Figures["pass_score"].Value), howToApplyRow(filing.Case)), nil
 }
 
 func (f Form) needRows() (rows blocks.Body) {
@@ -38,7 +38,7 @@ func (f Form) needRows() (rows blocks.Body) {
 	return rows
 }
 
-func (f Form) termLine() blocks.Body {
+func (f Form) projectDatesRow() blocks.Body {
 	return blocks.Pair("项目时间", f.From.Long()+"至 "+f.Until.Long())
 }
 

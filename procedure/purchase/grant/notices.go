@@ -72,7 +72,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 	case NoticeCall:
 		return f.callText(s.Pinned)
 	case NoticeChange:
-		return blocks.Join(blocks.Text(f.Change), f.termLine(), howToApplyRow(s.Pinned.Case)), nil
+		return blocks.Join(blocks.Text(f.Change), f.projectDatesRow(), howToApplyRow(s.Pinned.Case)), nil
 	case NoticeList:
 		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(n)), nil
 	case NoticeVoid:
@@ -84,7 +84,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 	case NoticeResult:
 		return blocks.Join(blocks.Text(f.grantListText()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
 	case NoticeSummary:
-		return f.projectResultRows(s), nil
+		return f.closedProjectResultRows(s), nil
 	}
 	return nil, nil
 }
@@ -108,7 +108,7 @@ func voidListText(s State) string {
 	return "因异议成立，此前公示的拟资助名单作废。"
 }
 
-func (f Form) projectResultRows(s State) (rows blocks.Body) {
+func (f Form) closedProjectResultRows(s State) (rows blocks.Body) {
 	for _, child := range s.Outcomes {
 		place, _ := strconv.Atoi(child.Key)
 		if p, there := f.ProposalAt(place); there && child.Outcome != nil {

@@ -31,7 +31,7 @@ func (f Form) Standings() purchasing.Standings {
 		s.Bidders = append(s.Bidders, row)
 	}
 	offers, _ := f.passedOffers()
-	purchase.AddScores(&s, f.scoring(), offers, purchase.AddSheets(&s, f.scoring(), f.countedSheets()))
+	purchase.AddScores(&s, f.scoringRules(), offers, purchase.AddSheets(&s, f.scoringRules(), f.countedSheets()))
 	if ranked, err := f.rankProposals(); err == nil {
 		purchase.AddRanks(&s, ranked, slices.Concat(rules.Tied(ranked)...))
 	}

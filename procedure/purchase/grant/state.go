@@ -24,11 +24,11 @@ type State struct {
 
 // Fold computes the state of a call from its events.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) error {
+func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	switch p := payload.(type) {

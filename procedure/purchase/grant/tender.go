@@ -11,10 +11,10 @@ import (
 // Tender returns the call as an invitation for offers, so that organisations submit proposals through the suppliers' pages.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
-	return f.tender(s), err
+	return f.toTender(s), err
 }
 
-func (f Form) tender(s State) purchasing.Tender {
+func (f Form) toTender(s State) purchasing.Tender {
 	t := purchasing.Tender{Title: f.Title, Need: f.Conditions, Channel: rules.Grant.Label(), Budget: f.Budget, Final: true,
 		Call: &purchasing.Call{Most: f.Ceiling, Social: f.Social}, Rounds: slices.Clone(s.Tenders)}
 	for _, n := range f.Needs {

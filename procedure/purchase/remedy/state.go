@@ -16,11 +16,11 @@ type State struct {
 
 // Fold computes the state of a remedy from its events.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) error {
+func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	left, is := payload.(procedure.Left)
 	if !is || left.Stage != Answer.Name && left.Stage != Dismissal.Name || replyTexts[left.Answer] == "" {
 		return nil

@@ -40,11 +40,11 @@ var stageChecks = map[string]struct {
 	check   func(*checker)
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
-	"":              {(*checker).checkApplication, (*checker).applicationProposals},
+	"":              {(*checker).checkApplication, (*checker).applicationDefaults},
 	Revision.Name:   {check: (*checker).checkRevision},
-	Signing.Name:    {(*checker).checkSigning, (*checker).signingProposals},
-	Acceptance.Name: {(*checker).checkAcceptance, (*checker).acceptanceProposals},
-	Payment.Name:    {(*checker).checkPayment, (*checker).paymentProposals},
+	Signing.Name:    {(*checker).checkSigning, (*checker).signingDefaults},
+	Acceptance.Name: {(*checker).checkAcceptance, (*checker).acceptanceDefaults},
+	Payment.Name:    {(*checker).checkPayment, (*checker).paymentDefaults},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -62,7 +62,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 }
 
 // applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching earlier purchase.
-func (k *checker) applicationProposals() map[string]any {
+func (k *checker) applicationDefaults() map[string]any {
 	f := k.form
 	proposed := map[string]any{"from": k.Today}
 	for _, c := range k.Others {
@@ -83,9 +83,9 @@ func (k *checker) checkApplication() {
 	k.RequireText("item", "品目", f.Item, 60)
 	k.checkSupplierName("supplier", f.Supplier)
 	k.RequireText("budget_line", "经费来源", f.BudgetLine, 80)
-	k.checkLength("need", "用途和要求", f.Need, 2000)
-	k.checkLength("why_few", "报价不足的理由", f.WhyFew, 500)
-	k.checkLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
+	k.checkMaxLength("need", "用途和要求", f.Need, 2000)
+	k.checkMaxLength("why_few", "报价不足的理由", f.WhyFew, 500)
+	k.checkMaxLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
 	for i, code := range f.Communities {
 		if !slices.Contains(k.Communities, code) || slices.Contains(f.Communities[:i], code) {
 			k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
@@ -108,7 +108,7 @@ func (k *checker) checkApplication() {
 		k.referToPurchase(t)
 		return
 	}
-	k.checkQuoteCount(t.tier)
+	k.requireQuotesOrReason(t.tier)
 	k.checkStartAfterFiling(t.tier)
 	k.warnOfSimilarItems(t)
 	k.warnOfSameSupplier(t)
@@ -137,7 +137,7 @@ func (k *checker) checkRevision() {
 	}
 }
 
-func (k *checker) checkLength(field, name, text string, most int) {
+func (k *checker) checkMaxLength(field, name, text string, most int) {
 	if utf8.RuneCountInString(text) > most {
 		k.Block("form.range", field, "%s最多 %d 字", name, most)
 	}
@@ -175,7 +175,7 @@ func (k *checker) checkDates() {
 		k.Block("small.day", "from", "%s离现在超过 %d 个月，请核对年份", f.From.Long(), months)
 	case f.LastDay().Before(f.From):
 		k.Block("small.day", "until", "完成的日期不能早于开始的日期")
-	case rule.CheckTerm(termOf(f)) != nil:
+	case rule.CheckTerm(deliveryPeriodOf(f)) != nil:
 		k.Block(rules.CodeTerm, "until", "小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
 	}
 }
@@ -280,7 +280,7 @@ func (k *checker) checkOtherQuotes() {
 	}
 }
 
-func (k *checker) checkQuoteCount(t Tier) {
+func (k *checker) requireQuotesOrReason(t Tier) {
 	if have := int64(len(k.form.Quotes)) + 1; have < t.Quotes {
 		k.requireReason("small.few_quotes", "why_few", k.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
 			"请添加其他供应商的报价，或者写明理由")

@@ -22,7 +22,7 @@ func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	return false
 }
 
-func (k *checker) signingProposals() map[string]any { return map[string]any{"signed_on": k.Today} }
+func (k *checker) signingDefaults() map[string]any { return map[string]any{"signed_on": k.Today} }
 
 // checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds the approved tier.
 func (k *checker) checkSigning() {
@@ -45,7 +45,7 @@ func (k *checker) checkSigning() {
 	}
 }
 
-func (k *checker) acceptanceProposals() map[string]any {
+func (k *checker) acceptanceDefaults() map[string]any {
 	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
@@ -89,7 +89,7 @@ func (k *checker) checkOverrun() string {
 			t, k.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
-	k.checkLength("why_over", "超支的原因", f.WhyOver, 500)
+	k.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
 		k.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
@@ -116,7 +116,7 @@ func (k *checker) checkUnmetTier(t Tier) {
 		lacks = append(lacks, noContract)
 	}
 	departure := t.name() + strings.Join(lacks, "；")
-	k.checkLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
+	k.checkMaxLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
 	switch {
 	case len(lacks) == 0:
 		k.derived["why_unmet"] = nil
@@ -128,7 +128,7 @@ func (k *checker) checkUnmetTier(t Tier) {
 	}
 }
 
-func (k *checker) paymentProposals() map[string]any { return map[string]any{"paid_on": k.Today} }
+func (k *checker) paymentDefaults() map[string]any { return map[string]any{"paid_on": k.Today} }
 
 func (k *checker) checkPayment() {
 	f := k.form

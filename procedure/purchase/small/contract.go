@@ -24,7 +24,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		}
 	}
 	return &purchasing.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: rules.BelowLimit, Provider: f.Supplier,
-		Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn, Term: termOf(f),
+		Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn, Term: deliveryPeriodOf(f),
 		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: acceptanceStandard(f.Need)}}}, nil
 }
 

@@ -26,4 +26,6 @@ type Facts struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-func termOf(f Form) rules.Term { return rules.Term{From: f.From.String(), Until: f.LastDay().String()} }
+func deliveryPeriodOf(f Form) rules.Term {
+	return rules.Term{From: f.From.String(), Until: f.LastDay().String()}
+}

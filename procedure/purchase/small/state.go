@@ -23,11 +23,11 @@ type State struct {
 // Fold computes the state of a small purchase from its events.
 func Fold(events []procedure.Event) (State, error) {
 	s := State{Void: map[string]string{}}
-	err := s.History.Fold(events, s.apply)
+	err := s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) error {
+func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	day := calendar.DateOf(m.At)
 	switch p := payload.(type) {
 	case procedure.Entered:

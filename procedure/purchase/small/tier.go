@@ -41,14 +41,14 @@ func TierOf(pack rules.Pack, total int64) Tier {
 }
 
 // Approvals returns the stages that approve a purchase, in order.
-func (t Tier) Approvals() []procedure.Stage { return t.requiredStages(Review, Approval, Meeting) }
+func (t Tier) Approvals() []procedure.Stage { return t.selectRequiredStages(Review, Approval, Meeting) }
 
 // OverrunApprovals returns the stages that approve a final sum above the approved one, in order.
 func (t Tier) OverrunApprovals() []procedure.Stage {
-	return t.requiredStages(OverrunReview, OverrunApproval, OverrunMeeting)
+	return t.selectRequiredStages(OverrunReview, OverrunApproval, OverrunMeeting)
 }
 
-func (t Tier) requiredStages(review, approval, meeting procedure.Stage) (stages []procedure.Stage) {
+func (t Tier) selectRequiredStages(review, approval, meeting procedure.Stage) (stages []procedure.Stage) {
 	if t.Review {
 		stages = append(stages, review)
 	}
@@ -63,7 +63,7 @@ func (t Tier) requiredStages(review, approval, meeting procedure.Stage) (stages 
 
 func (t Tier) name() string { return []string{"第一档", "第二档", "第三档"}[t.No-1] }
 
-func (t Tier) rangeText(pack rules.Pack) string {
+func (t Tier) amountRangeText(pack rules.Pack) string {
 	second, third := pack.Figures["tier2_from"].Text(), pack.Figures["tier3_from"].Text()
 	return []string{"不足 " + second, "满 " + second + "，不足 " + third, "满 " + third}[t.No-1]
 }
@@ -91,7 +91,7 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 
 // Describe says in Chinese which tier it is, what it requires, and on whose authority.
 func (t Tier) Describe(pack rules.Pack) string {
-	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.rangeText(pack), t.requirementsText(true), t.citeSources(pack))
+	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.amountRangeText(pack), t.requirementsText(true), t.citeSources(pack))
 }
 
 // citeSources cites the local documents that set the tier. Where they set only some of it, it says which parts.

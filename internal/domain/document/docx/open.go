@@ -243,7 +243,7 @@ func (r *reader) splitSections(body *Node, rels targets) (all []Section, err err
 		}
 		s := Section{Props: New("w:sectPr"), Body: blocks}
 		for _, p := range props.Kids {
-			if isMarginReference(p) {
+			if isHeaderOrFooterReference(p) {
 				inherited[[2]string{p.Name, p.Attr("w:type")}] = rels.nameByID(p.Attr("r:id"))
 			} else {
 				s.Props.Add(p)
@@ -256,13 +256,13 @@ func (r *reader) splitSections(body *Node, rels targets) (all []Section, err err
 	}
 	for _, s := range all {
 		for n := range s.Body.All {
-			n.Kids = slices.DeleteFunc(n.Kids, func(k *Node) bool { return k.Name == "w:sectPr" || isMarginReference(k) })
+			n.Kids = slices.DeleteFunc(n.Kids, func(k *Node) bool { return k.Name == "w:sectPr" || isHeaderOrFooterReference(k) })
 		}
 	}
 	return all, nil
 }
 
-func isMarginReference(n *Node) bool {
+func isHeaderOrFooterReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 

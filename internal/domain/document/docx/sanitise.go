@@ -85,7 +85,7 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 		if keep, err := s.loadPicture(n); !keep {
 			return nil, err
 		}
-	case !unwrap && !isMarginReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
+	case !unwrap && !isHeaderOrFooterReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
 		return nil, nil
 	}
 	n.Unset("href", "src", "althref")

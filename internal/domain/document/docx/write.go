@@ -84,7 +84,7 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 				return
 			}
 		}
-		props := New("w:sectPr").Add(p.addMargins(s)...).Add(s.Props.Kids...)
+		props := New("w:sectPr").Add(p.addHeadersAndFooters(s)...).Add(s.Props.Kids...)
 		if i < len(sections)-1 {
 			end := Hairline()
 			end.Kids[0].Add(props)
@@ -100,7 +100,7 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 
 // addHeadersAndFooters adds a section's headers and footers as parts, and returns the references to them. A missing one is
 // written empty, or Word would repeat that of the section before.
-func (p *packer) addMargins(s Section) (all []*Node) {
+func (p *packer) addHeadersAndFooters(s Section) (all []*Node) {
 	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
 		for _, pages := range []string{"default", "first"} {
 			root := New(place.Name).Add(Hairline())

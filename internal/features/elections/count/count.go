@@ -217,7 +217,7 @@ func listFigures(e Entry, known spellings) []figure {
 // CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, be neither suspended nor
 // void, and its poll must not be closed by an agreed count sheet or a result.
 func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
-	if err := b.checkStation(station); err != nil {
+	if err := b.checkStationExists(station); err != nil {
 		return err
 	}
 	if err := b.checkBoxUsable(station); err != nil {
@@ -229,7 +229,7 @@ func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
 	return nil
 }
 
-func (b Ballot) checkStation(station string) error {
+func (b Ballot) checkStationExists(station string) error {
 	if slices.ContainsFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }) {
 		return nil
 	}
@@ -238,7 +238,7 @@ func (b Ballot) checkStation(station string) error {
 
 // Check refuses an unknown station, impossible figures and inadmissible write-ins. Figures that only void the ballot pass.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
-	if err := b.checkStation(station); err != nil {
+	if err := b.checkStationExists(station); err != nil {
 		return err
 	}
 	e := b.Election

@@ -22,7 +22,7 @@ func (b *Ballot) ChooseRecount(r Recount) error {
 		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)
 	}
 	for _, station := range r.Stations {
-		if err := b.checkStation(station); err != nil {
+		if err := b.checkStationExists(station); err != nil {
 			return err
 		}
 	}

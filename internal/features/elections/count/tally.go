@@ -60,7 +60,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
 	for _, s := range sheets {
-		if b.checkStation(s.Station) != nil || b.isVoid(s.Station) {
+		if b.checkStationExists(s.Station) != nil || b.isVoid(s.Station) {
 			continue
 		}
 		if q, ok := b.doubtsOnAgreedSheet(s); ok {

@@ -34,10 +34,10 @@ const MaxBytes = 10 << 20
 
 var places = roll.Places{Estate: colEstate, Building: colBuilding, Stair: colStair, Floor: colFloor, Room: colRoom, Address: colAddress}
 
-var spec = table.Spec{Name: "选民名单", Code: "electorate", Subject: colName, Partial: true, Columns: columns(),
+var spec = table.Spec{Name: "选民名单", Code: "electorate", Subject: colName, Partial: true, Columns: rollImportColumns(),
 	Limits: table.Limits{File: MaxBytes, Unpacked: 64 << 20, Rows: 100_000, Columns: 64}}
 
-func columns() []table.Column {
+func rollImportColumns() []table.Column {
 	all := []table.Column{
 		colName: {Head: "姓名", Kind: table.Name, Required: true, Max: 30, Note: "一行一人", Example: "示例-陈一",
 			Also: []string{"选民姓名", "居民姓名", "户代表姓名", "居民代表姓名", "选民", "户代表", "居民代表"}},

@@ -53,7 +53,7 @@ func sheetOffices(contests []rules.Contest, writeIns bool) (offices []SheetOffic
 
 func (s Source) defineCountSheet() document.Kind {
 	const title = "计票单"
-	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: votingKinds(), Template: template("count_sheet"), NoArchive: true,
+	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("count_sheet"), NoArchive: true,
 		Sample: CountSheets{Heading: sampleHeading(), Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay()}}, Offices: sheetOffices(sampleContests(), true)},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
 			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {

@@ -166,7 +166,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 
 // defineOutcomeDocument defines a document on the elected committee, available from the time that fact returns if a winner remains.
 func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact) document.Kind {
-	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: T(sampleCommittee()),
+	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: mustReadTemplate(key), Sample: T(sampleCommittee()),
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 			all, err := s.loadResults(ctx, e)
 			if err != nil {
@@ -176,7 +176,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 			if !ready.Known() {
 				return listOnceKnown(e.kase, ready, document.Document[T]{}), nil
 			}
-			rulings, err := s.loadRulings(ctx, e)
+			rulings, err := s.loadRulingsAbout(ctx, e)
 			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
 				return nil, err
 			}

@@ -61,7 +61,7 @@ func sampleNominations(n Nominee) Nominations {
 
 func (s Source) defineBlankNomination() document.Kind {
 	blank := Nominee{Nominators: blanks(signatureLines)}
-	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: electionKinds(), Template: template("nomination"),
+	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: electionKinds(), Template: mustReadTemplate("nomination"),
 		NoArchive: true, Sample: sampleNominations(blank),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
 			if !e.kase.State.Open() || e.Filed.Known() {
@@ -74,7 +74,7 @@ func (s Source) defineBlankNomination() document.Kind {
 // defineNominations defines the filled nomination forms. They name the signing voters, so they are guarded like the roll.
 func (s Source) defineNominations() document.Kind {
 	const title = "提名表"
-	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: electionKinds(), Template: template("nomination"), MayRead: s.checkVoterAccess,
+	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("nomination"), MayRead: s.checkVoterAccess,
 		Sample: sampleNominations(Nominee{Name: "示例-丁一", No: "00012", Office: "主任", Sex: "女", Party: "中共党员", Nominator: "选民联合", Signed: 10,
 			Nominators: blanks(10), Entered: sampleDay()}),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {

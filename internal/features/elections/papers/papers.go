@@ -44,15 +44,15 @@ type Source struct {
 func Kinds(s Source) []document.Kind {
 	return []document.Kind{
 		s.defineBlankNomination(), s.defineNominations(), s.definePreselectionBallot(), s.defineVoterCards(), s.defineProxyForm(), s.defineProxyCards(),
-		s.defineBallot(), s.defineBallotByOffice(), s.defineRecallBallot(), s.defineRegister(), s.defineCountSheet(), s.defineReport(), s.defineFiling(), s.defineCertificates(), s.defineHandover(),
+		s.defineBallot(), s.defineBallotByOffice(), s.defineRecallBallot(), s.defineHandoutRegister(), s.defineCountSheet(), s.defineReport(), s.defineFiling(), s.defineCertificates(), s.defineHandover(),
 		s.definePartyBallot(), s.definePartyCountSheet(), s.definePartyReport(),
 	}
 }
 
-func electionKinds() []procedure.Kind { return []procedure.Kind{kindElection, kindByElection} }
-func votingKinds() []procedure.Kind   { return append(electionKinds(), kindRecall) }
+func electionKinds() []procedure.Kind          { return []procedure.Kind{kindElection, kindByElection} }
+func electionAndRecallKinds() []procedure.Kind { return append(electionKinds(), kindRecall) }
 
-func template(name string) string {
+func mustReadTemplate(name string) string {
 	text, err := templates.ReadFile("templates/" + name + ".txt")
 	if err != nil {
 		panic(err) // the files are embedded, and a test reads them all

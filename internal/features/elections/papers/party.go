@@ -95,7 +95,7 @@ type PartyBallot struct {
 // definePartyVoteDocument defines a ballot paper or count sheet that is printed once for each vote of a Party election.
 func (s Source) definePartyVoteDocument(key, title string, noArchive bool) document.Kind {
 	const label = "党组织委员"
-	return definePartyDocument(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: template("party_" + key), NoArchive: noArchive,
+	return definePartyDocument(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: mustReadTemplate("party_" + key), NoArchive: noArchive,
 		Sample: PartyBallot{PartyHeading: partyHeading("示例社区", 7), BallotOffice: ballotOffice(label, sampleContests()[2], byStrokes, 3), OpenToOthers: true}},
 		func(e partyElection) (docs []document.Document[PartyBallot]) {
 			for _, v := range e.votes() {
@@ -161,7 +161,7 @@ func (s Source) definePartyReport() document.Kind {
 	sample := PartyReport{PartyHeading: partyHeading("示例社区", 7), Superior: "示例街道党工委", Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}, Count: 1,
 		Meetings: []PartyMeeting{{sampleDay(), 40, 36, 36, 36, []PartyRound{{"第一次投票", []PartyLine{{"示例-丁一", 30, false}, {"示例-王槐", 6, false}}}}}},
 		Members:  []string{"示例-丁一"}, Secretary: "示例-丁一"}
-	return definePartyDocument(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: template("party_report"), Sample: sample},
+	return definePartyDocument(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: mustReadTemplate("party_report"), Sample: sample},
 		func(e partyElection) []document.Document[PartyReport] {
 			return listOnceKnown(e.kase, e.Elected, newDocument("", "", e.report))
 		})

@@ -17,7 +17,7 @@ type ProxyForm struct {
 }
 
 func (s Source) defineProxyForm() document.Kind {
-	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: electionKinds(), Template: template("proxy_form"),
+	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: electionKinds(), Template: mustReadTemplate("proxy_form"),
 		NoArchive: true, Sample: ProxyForm{sampleHeading(), sampleDay(), 3},
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
 			if e.ProxyList == (electing.Fact{}) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
@@ -68,7 +68,7 @@ func (s Source) numberProxies(ctx context.Context, e election) ([]electing.Proxy
 
 func (s Source) defineProxyCards() document.Kind {
 	const title = "委托投票证"
-	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: template("proxy_cards"),
+	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("proxy_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001"}}},
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {

@@ -86,7 +86,7 @@ func (s Source) loadResults(ctx context.Context, e election) (all []confirmedRes
 }
 
 func (s Source) defineReport() document.Kind {
-	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: votingKinds(), Template: template("report"), Sample: sampleReport(),
+	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: electionAndRecallKinds(), Template: mustReadTemplate("report"), Sample: sampleReport(),
 		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
 			title := "选举结果报告单"
 			if e.isRecall() {
@@ -116,7 +116,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	b, result := a.ballot, a.result.Result
 	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
 		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Outcome: result.String(), Remarks: a.remarks(later, e.Election.Retired)}
-	rulings, err := s.loadRulings(ctx, e)
+	rulings, err := s.loadRulingsAbout(ctx, e)
 	if err != nil {
 		return r, err
 	}
@@ -257,7 +257,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	return remarks
 }
 
-func (s Source) loadRulings(ctx context.Context, e election) (electing.Rulings, error) {
+func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {
 	all, err := s.Rulings(ctx)
 	return all.About(e.kase.Number), err
 }

@@ -67,7 +67,7 @@ func formatPlaces(places []electing.Place) string {
 
 // waitForSettledRoll returns the fact that makes a document with voters' names available. That is the argument then, unless an
 // imported roll is not settled yet (a fact that awaits this) or is erased (the zero fact, which lists no document).
-func (s Source) requireSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
+func (s Source) waitForSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
 	case err != nil || r.Anonymous:
@@ -91,7 +91,7 @@ func (e election) representatives() []Voter {
 }
 
 // loadVotersAndLog reads the whole roll and logs that the document titled paper is printed. Without a roll it returns e.representatives.
-func (s Source) loadVoters(ctx context.Context, e election, paper string) (all []Voter, err error) {
+func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {
 			return nil, err
@@ -121,11 +121,11 @@ func groupVoters(voters []Voter) (groups []VoterGroup) {
 
 func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
-	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: template("voter_cards"),
+	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", groupVoters(sampleVoters())},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
-			ready, err := s.requireSettledRoll(ctx, e, e.Arranged)
+			ready, err := s.waitForSettledRoll(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
 				return nil, err
 			}
@@ -134,7 +134,7 @@ func (s Source) defineVoterCards() document.Kind {
 				ready = ready.And(e.Coming.Fact)
 			}
 			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
-				voters, err := s.loadVoters(ctx, e, title)
+				voters, err := s.loadVotersAndLog(ctx, e, title)
 				if len(voters) == 0 {
 					voters = make([]Voter, cardsOnPage)
 				}
@@ -158,9 +158,9 @@ type Register struct {
 	Voters  []Voter   `doc:"选民,required" help:"全部选民，按居民小组排列；流动票箱和没有导入名单的是空行"`
 }
 
-func (s Source) defineRegister() document.Kind {
+func (s Source) defineHandoutRegister() document.Kind {
 	const title = "发票登记册"
-	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votingKinds(), Template: template("register"),
+	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("register"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
 		List: listUntilUsed(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
@@ -172,7 +172,7 @@ func (s Source) defineRegister() document.Kind {
 			if e.ProxyList != (electing.Fact{}) {
 				ready = ready.And(e.ProxyList)
 			}
-			if ready, err = s.requireSettledRoll(ctx, e, ready); !ready.Known() {
+			if ready, err = s.waitForSettledRoll(ctx, e, ready); !ready.Known() {
 				return listOnceKnown(e.kase, ready, document.Document[Register]{}), err
 			}
 			for i, station := range r.Stations {
@@ -195,7 +195,7 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 		reg.Voters = make([]Voter, station.Mobile)
 		return reg, nil
 	}
-	voters, err := s.loadVoters(ctx, e, "发票登记册")
+	voters, err := s.loadVotersAndLog(ctx, e, "发票登记册")
 	if err != nil {
 		return reg, err
 	}

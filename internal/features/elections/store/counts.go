@@ -155,7 +155,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 			if sheet, err = db.Decode[count.Sheet](old.Body); err != nil {
 				return err
 			}
-			if err := addVersion(tx, old); err != nil { // an earlier release may have written it
+			if err := addSheetVersion(tx, old); err != nil { // an earlier release may have written it
 				return err
 			}
 		}
@@ -180,7 +180,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if err := db.Replace(tx, "case_number", "n", "round", "station").Create(&key).Error; err != nil {
 			return fmt.Errorf("keep the count sheet: %w", err)
 		}
-		return addVersion(tx, key)
+		return addSheetVersion(tx, key)
 	})
 	return sheet, err
 }
@@ -190,7 +190,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
-			return startNextRound(tx, number, b, b.RecountOf(b.Round).Stations)
+			return startRecount(tx, number, b, b.RecountOf(b.Round).Stations)
 		}
 		b.Result = r
 		return nil

@@ -87,7 +87,7 @@ func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elect
 	return row, err
 }
 
-func searchText(v electorate.Elector) rolls.Text {
+func searchIndexEntry(v electorate.Elector) rolls.Text {
 	return rolls.Text{No: v.No, Texts: []string{v.Name, v.Home}}
 }
 

@@ -33,7 +33,7 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 			}
 			rows[i].Name, rows[i].Body = people.Name(electorate.NormalizeName(v.Name)), people.SealText(row.encryptionLabel(), row.Body)
 			if row.Until == 0 {
-				texts = append(texts, searchText(v))
+				texts = append(texts, searchIndexEntry(v))
 			}
 		}
 		if err := db.Replace(tx, "case_number", "no", "since").Create(&rows).Error; err != nil {

@@ -125,7 +125,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 			h = first
 			return nil
 		}
-		if err := checkAdmission(tx, number, h); err != nil {
+		if err := checkHandoutAllowed(tx, number, h); err != nil {
 			return err
 		}
 		row := handoutRow{CaseNumber: number, Ballot: h.Ballot, No: h.No, Turn: last.Turn + 1, Version: roll.Version, Residents: voter.Residents,

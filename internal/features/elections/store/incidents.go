@@ -51,14 +51,14 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 			}
 		}
 		if i.Measure == electing.Repoll {
-			return startNextRound(tx, number, b, i.Stations)
+			return startRecount(tx, number, b, i.Stations)
 		}
 		return nil
 	})
 }
 
 // checkHandoutAllowed refuses a handout that the ballot's station incidents rule out. The caller has locked the roll.
-func checkAdmission(tx *gorm.DB, number string, h electorate.Handout) error {
+func checkHandoutAllowed(tx *gorm.DB, number string, h electorate.Handout) error {
 	row, found, err := db.Optional[ballotRow](tx.Where("case_number = ? AND n = ?", number, h.Ballot), "the ballot")
 	if !found {
 		return err

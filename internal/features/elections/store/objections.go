@@ -43,7 +43,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 	}
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settledError()
+			return rollSettledError()
 		}
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {

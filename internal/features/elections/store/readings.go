@@ -24,7 +24,7 @@ type sheetVersionRow struct {
 func (sheetVersionRow) TableName() string { return "count_sheet_versions" }
 
 // addSheetVersion stores s as the count sheet's next version, unless it equals the latest one. The caller has locked the ballot.
-func addVersion(tx *gorm.DB, s sheetRow) error {
+func addSheetVersion(tx *gorm.DB, s sheetRow) error {
 	var last sheetVersionRow
 	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", s.CaseNumber, s.N, s.Round, s.Station).
 		Order("version DESC").Limit(1).Find(&last).Error

@@ -16,7 +16,7 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 }
 
 // startRecount clears b.Result, increments b.Round and copies to it the sheets of all other stations. Empty stations recounts all.
-func startNextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
+func startRecount(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {
 		if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).Find(&kept).Error; err != nil {

@@ -38,7 +38,7 @@ func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB,
 	})
 }
 
-func settledError() error {
+func rollSettledError() error {
 	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
@@ -54,7 +54,7 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 	}
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settledError()
+			return rollSettledError()
 		}
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 		latest, err := readNewestVersion(tx, *row)
@@ -101,7 +101,7 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 			if rows[i], err = newVoterRow(people, row.CaseNumber, v.Version, voter); err != nil {
 				return err
 			}
-			texts[i] = searchText(voter)
+			texts[i] = searchIndexEntry(voter)
 		}
 		if err := people.AddTexts(tx, texts); err != nil {
 			return err
@@ -123,7 +123,7 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settledError()
+			return rollSettledError()
 		}
 		v.Version = row.Version + 1
 		for _, no := range strike {

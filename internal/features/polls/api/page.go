@@ -28,7 +28,7 @@ import (
 var pageFiles embed.FS
 
 var (
-	pageFuncs       = template.FuncMap{"spaced": formatBallotNumber, "area": formatArea, "moment": formatMoment, "threshold": formatThreshold, "qr": qrURL}
+	pageFuncs       = template.FuncMap{"spaced": formatBallotNumber, "area": formatArea, "moment": formatDateTime, "threshold": formatThreshold, "qr": qrURL}
 	noticeTemplate  = htmlpage.Screen(pageFiles, pageFuncs, "page.html")
 	wallTemplate    = htmlpage.Wall(pageFiles, pageFuncs, "roll.html")
 	ballotsTemplate = htmlpage.Wall(pageFiles, pageFuncs, "ballots.html")
@@ -170,10 +170,10 @@ func (p noticePage) Window() string {
 	if p.Poll.Opens == nil || p.Poll.Closes == nil {
 		return "还没有确定。"
 	}
-	return formatMoment(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
+	return formatDateTime(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
 }
 
-func formatMoment(t time.Time) string {
+func formatDateTime(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 

@@ -174,7 +174,7 @@ func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll
 		out.Project = p.Estate + " " + p.Title
 	}
 	if p.Opens != nil && p.Closes != nil {
-		out.Opens, out.Closes = formatMoment(*p.Opens), rest.EndTime(*p.Closes)
+		out.Opens, out.Closes = formatDateTime(*p.Opens), rest.EndTime(*p.Closes)
 	}
 	return out, err
 }

@@ -120,11 +120,11 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if r.AreasWithheld {
 		cast.Area = b.Turnout.Cast.Area
 	}
-	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatMoment(r.At),
+	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatDateTime(r.At),
 		Internal: p.WithholdAreas && !r.AreasWithheld, Heads: headUnit(p.Options.Counting) + "数", ByArea: p.Options.Counting == rules.ByOwner,
 		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: verdict.Outcome.Label(),
 		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, formatCount(r.Leaves), r.Root),
-		Printed: formatMoment(b.Now)}
+		Printed: formatDateTime(b.Now)}
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{test.Title, test.Shown, formatThreshold(test.Ratio), test.Decides, test.Met})
 	}

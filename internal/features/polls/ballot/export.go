@@ -161,7 +161,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	if len(checkpoints) == 0 || checkpoints[len(checkpoints)-1].Size != poll.Leaves {
 		return refuse(procedure.Conflict, CodeResult, "账本的最后一个检查点还没有签名，请稍后再导出")
 	}
-	header, err := newHeader(poll, len(checkpoints), s)
+	header, err := newExportHeader(poll, len(checkpoints), s)
 	if err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func chooseExportFormat(ctx context.Context, r Reader, p Poll) (string, error) {
 	return ExportFormat, nil
 }
 
-func newHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
+func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	verifier, err := s.Verifier(Origin(p.Number))
 	if err != nil {
 		return exportHeader{}, fmt.Errorf("verifier of %s: %w", p.Number, err)

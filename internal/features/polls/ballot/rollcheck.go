@@ -158,7 +158,7 @@ func (r rowReader) readRow() {
 			r.cell(fieldArea).Text = formatArea(l.Area)
 		}
 	}
-	r.checkHolding()
+	r.checkOwnership()
 }
 
 // readAddress reads the home's address, use and code. An unreadable address is reported once, not for each missing part.

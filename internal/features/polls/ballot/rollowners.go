@@ -96,7 +96,7 @@ func (r rowReader) readAges() {
 }
 
 // checkOwnership rejects the row unless its owners fit the column 持有方式, its voter is an owner and its buyer is identifiable.
-func (r rowReader) checkHolding() {
+func (r rowReader) checkOwnership() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {
 		return

@@ -41,7 +41,7 @@ func (w *Writer) NameCanvassers(ctx context.Context, number string, people []bal
 		if p.Canvassers == text {
 			return nil
 		}
-		if p.State != string(ballot.Preparing) && !p.takesSheets() {
+		if p.State != string(ballot.Preparing) && !p.acceptsPaperBallots() {
 			return db.Conflict(ballot.CodeOver, "表决 %s 已经结束", number)
 		}
 		before, err := p.poll()

@@ -292,7 +292,7 @@ func (r pollRow) checkVotingWindow(at time.Time) error {
 	return errPollOver()
 }
 
-func (r pollRow) takesSheets() bool {
+func (r pollRow) acceptsPaperBallots() bool {
 	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
 }
 
@@ -302,7 +302,7 @@ func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
 	case r.isLedgerClosed():
 		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，请监票人写进监票意见，或者在询异期内登记为对结果的异议")
-	case !r.Entering || !r.takesSheets():
+	case !r.Entering || !r.acceptsPaperBallots():
 		return r.checkVotingWindow(at)
 	case r.Held:
 		return ballot.HeldError()

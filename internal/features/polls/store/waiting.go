@@ -104,7 +104,7 @@ func (w *Writer) SetAside(
 	}
 	var doc sheetDoc
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		if !p.takesSheets() {
+		if !p.acceptsPaperBallots() {
 			return db.Conflict(ballot.CodeOver, "表决还没有开始，或者已经开票，不能再登记")
 		}
 		if _, err := loadVoterRow[voterRow](tx, number, voter); err != nil {

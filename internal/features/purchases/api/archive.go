@@ -63,7 +63,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 			label := fmt.Sprintf("第 %d 次%s第 %d 份", round, words.round, i+1)
 			key = append(key, label+"："+bidder+" "+o.Code)
 			list.Add(part, cases.ArchiveFile{Name: bidder + "的" + words.price + "和说明", What: "核对码 " + o.Print, At: o.At, Link: page,
-				Label: label + "的" + words.price + "和说明", Content: textFile(offerLines(o, words)...)})
+				Label: label + "的" + words.price + "和说明", Content: textFile(formatOfferAsLines(o, words)...)})
 			for j, f := range o.Files {
 				link := fmt.Sprintf("/api/v1/cases/%s/offers/%d/files/%d?round=%d", url.PathEscape(c.Number), i+1, j+1, round)
 				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
@@ -109,7 +109,7 @@ func (s *Service) archiveUnopenedOffers(ctx context.Context, c record.Case, roun
 	return err
 }
 
-func offerLines(o OpenedOffer, words archiveWords) []string {
+func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 	lines := []string{words.firm + "：" + o.Supplier, "统一社会信用代码：" + o.Code, "联系人：" + o.Contact + " " + o.Phone, "递交时间：" + preciseTime(o.At),
 		"核对码：" + o.Print, "密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元"}
 	for _, m := range o.Members {

@@ -104,7 +104,7 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	}
 	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says}
 	if blocker.Why != nil {
-		if blocker.First, err = s.ledgerStep(ctx, t.Case, found.First); err != nil {
+		if blocker.First, err = s.linkToContractBook(ctx, t.Case, found.First); err != nil {
 			return nil, err
 		}
 	}
@@ -129,7 +129,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string) error
 }
 
 // linkToContractBook returns a link to the book of a case's contract, with label as its text if set, or else to its registration.
-func (s *Service) ledgerStep(ctx context.Context, number, label string) (*cases.FirstStep, error) {
+func (s *Service) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.findContractID(ctx, number)
 	if id == "" {
 		return &cases.FirstStep{Label: "登记合同", Link: "/contracts/new?case=" + url.QueryEscape(number)}, err

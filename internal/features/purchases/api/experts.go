@@ -55,7 +55,7 @@ func (s *Service) expertPages() http.Handler {
 	})
 	pages.POST(expertsPath, s.expertRoute(s.openExpertLink))
 	pages.POST(expertsPath+"/:id/declare", s.expertRoute(s.declareTies))
-	pages.GET(expertsPath+"/:id", s.expertRoute(s.showScoring))
+	pages.GET(expertsPath+"/:id", s.expertRoute(s.getScoringPage))
 	pages.POST(expertsPath+"/:id", s.expertRoute(s.saveMarks))
 	pages.POST(expertsPath+"/:id/recuse", s.expertRoute(s.recuseLater))
 	pages.GET(expertsPath+"/:id/files/:bidder/:file", s.serveExpertFile)
@@ -223,7 +223,7 @@ func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.For
 	return page, cmp.Or(err, refused)
 }
 
-func (s *Service) showScoring(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
+func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -240,7 +240,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	if err != nil {
 		return expertPage{}, err
 	}
-	typed := func(c committee.Cell) string { return form.Get(cellName(c)) }
+	typed := func(c committee.Cell) string { return form.Get(markFieldName(c)) }
 	sheets, wrong := v.member.ReadMarks(typed)
 	var refused error
 	switch {

@@ -54,7 +54,7 @@ type expertCell struct {
 	Field, Value, Wrong string
 }
 
-func cellName(c committee.Cell) string { return fmt.Sprintf("m%d_%d", c.Bidder, c.Criterion) }
+func markFieldName(c committee.Cell) string { return fmt.Sprintf("m%d_%d", c.Bidder, c.Criterion) }
 
 func newExpertPage(show string, v expertVisit) expertPage {
 	page := expertPage{Show: show, Path: v.path(), Title: v.meeting.tender.Title, Buyer: v.meeting.kase.UnitName, Name: v.member.Name}
@@ -98,7 +98,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 		}
 		for j, criterion := range link.Criteria {
 			at := committee.Cell{Bidder: i, Criterion: j}
-			cell := expertCell{Criterion: criterion, Field: cellName(at), Wrong: wrong[at]}
+			cell := expertCell{Criterion: criterion, Field: markFieldName(at), Wrong: wrong[at]}
 			if typed != nil {
 				cell.Value = typed(at)
 			} else if len(saved) == len(link.Criteria) {

@@ -248,7 +248,7 @@ func (s *Service) prefixDistrict(ctx context.Context) (district string, may bool
 	return district, false, err
 }
 
-func (s *Service) getOpenData(ctx context.Context, _ *rest.None) (*rest.Reply[OpenDataSettings], error) {
+func (s *Service) getOpenDataSettings(ctx context.Context, _ *rest.None) (*rest.Reply[OpenDataSettings], error) {
 	district, may, err := s.prefixDistrict(ctx)
 	if err != nil {
 		return nil, err
@@ -269,5 +269,5 @@ func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err
 	}
-	return s.getOpenData(ctx, nil)
+	return s.getOpenDataSettings(ctx, nil)
 }

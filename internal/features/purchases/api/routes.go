@@ -64,7 +64,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/public/ocds", "publicPurchases", access.Public, "有开放数据的采购", rest.Bind(s.publicPurchases)),
 		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "一项采购的开放数据（OCDS 1.1）", rest.Bind(s.publicReleases)).
 			Described("从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同以后用同一个 id 补上节点、验收和支付。"),
-		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.getOpenData)),
+		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.getOpenDataSettings)),
 		rest.Post("/open-data", "setOpenData", policy.Policy{Who: policy.InRole, Roles: prefixSetterRoles}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
 		rest.Post("/contracts/{id}/entries", "writeContract", writeContractPolicy, "登记服务、验收、支付、变更和退还", rest.Once(s.writeContract)).
 			Described("一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，" +

@@ -92,7 +92,7 @@ func (s *Service) supplierPages() http.Handler {
 		{get, "/login", showEmptyForm(loginPage), false},
 		{post, "/login", s.supplierLogin, false},
 		{post, "/logout", s.supplierLogout, false},
-		{get, "/password", showEmptyForm(forgottenPage), false},
+		{get, "/password", showEmptyForm(forgottenPasswordPage), false},
 		{post, "/password", s.requestResetCode, false},
 		{get, "/password/new", showEmptyForm(newPasswordPage), false},
 		{post, "/password/new", s.renewPassword, false},
@@ -118,7 +118,7 @@ func (s *Service) supplierPages() http.Handler {
 	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
 	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
 	missing := func(g *gin.Context) {
-		s.showSupplier(g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
+		s.renderSupplierPage(g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
@@ -171,12 +171,12 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 		if err == nil && page.Who != nil && page.next == "" {
 			page.LastReset, err = s.recentReset(ctx, page.Who)
 		}
-		s.showSupplier(g, page, err)
+		s.renderSupplierPage(g, page, err)
 	}
 }
 
 // renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set page.next redirects.
-func (s *Service) showSupplier(g *gin.Context, page supplierPage, err error) {
+func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
 		m := htmlpage.Explain(g, s.Logger, err)
@@ -201,7 +201,7 @@ func (s *Service) supplierDownload(send func(context.Context, *gin.Context) erro
 		defer cancel()
 		if err := send(ctx, g); err != nil {
 			who, _ := s.signedInSupplier(ctx) // for the header only
-			s.showSupplier(g, supplierPage{Who: who}, err)
+			s.renderSupplierPage(g, supplierPage{Who: who}, err)
 		}
 	}
 }

@@ -34,7 +34,7 @@ type MandateView struct {
 	Decided *time.Time `json:"decided,omitempty"`
 }
 
-func knownSupplier(k bidding.Known) KnownSupplier {
+func viewKnownSupplier(k bidding.Known) KnownSupplier {
 	v := KnownSupplier{ID: k.ID, Code: k.Code, Name: k.Name, Contact: k.Contact, Phone: k.Phone, At: k.At, Trust: k.Mandate.Trust()}
 	if m := k.Mandate; m.ID != "" {
 		last := m.Last()
@@ -70,7 +70,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 			return nil, err
 		}
 		k.Mandate = d.visibleMandate(mandates)
-		list = append(list, knownSupplier(k))
+		list = append(list, viewKnownSupplier(k))
 	}
 	slices.SortStableFunc(list, func(a, b KnownSupplier) int {
 		first := func(v KnownSupplier) int {
@@ -112,7 +112,7 @@ func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Re
 	}
 	v := bidding.Verdict{Confirmed: in.Body.Confirmed, Why: in.Body.Why, By: access.From(ctx).Actor().Title(), At: s.Clock.Now()}
 	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)
-	return rest.Answer(knownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
+	return rest.Answer(viewKnownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
 
 func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {

@@ -35,7 +35,7 @@ func normalizeResetCode(typed string) string {
 
 func hyphenateCode(code string) string { return strings.Join(chunks(code), "-") }
 
-func forgottenPage(form rest.Form) supplierPage {
+func forgottenPasswordPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "forgotten", Title: "忘记密码", Form: form}
 }
 
@@ -62,7 +62,7 @@ func (s *Service) canSendOver(way notify.Channel) bool {
 // requestResetCode sends a password reset code to the supplier with the typed credit code. It looks the account up in the
 // background, so that every visitor gets the same response at once.
 func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page := forgottenPage(v.form)
+	page := forgottenPasswordPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
 		return page, err

@@ -273,7 +273,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 // If the street has no dealings with the supplier (known is false), the supplier must have an account and belong nowhere else.
 func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
 	if !known {
-		if err := s.requireNewcomer(ctx, units, r, who); err != nil {
+		if err := s.checkResetWithoutDealings(ctx, units, r, who); err != nil {
 			return err
 		}
 	}
@@ -285,7 +285,7 @@ func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]r
 
 // checkResetWithoutDealings checks a reset that a street requests for a supplier unknown to it. It refuses if the supplier has no
 // account, has dealings with another street, or has submitted offers only in other districts.
-func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
+func (s *Service) checkResetWithoutDealings(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
 	}

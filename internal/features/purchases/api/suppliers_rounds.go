@@ -54,7 +54,7 @@ func roundAt(t purchasing.Tender, at time.Time) int {
 	return 1
 }
 
-func roundState(r purchasing.TenderRound) string {
+func describeRoundState(r purchasing.TenderRound) string {
 	switch {
 	case r.Opened:
 		return "已经开启"
@@ -89,7 +89,7 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		return page, err
 	}
 	for i, r := range slices.Backward(t.Rounds) {
-		view := roundView{No: i + 1, State: roundState(r), Outcome: page.outcomes[i+1]}
+		view := roundView{No: i + 1, State: describeRoundState(r), Outcome: page.outcomes[i+1]}
 		if view.Finals, err = s.ownFinals(ctx, *t, i+1, v.who); err != nil {
 			return page, err
 		}

@@ -15,9 +15,9 @@ import (
 var templates embed.FS
 
 // pageTemplates are the suppliers' pages by name.
-var pageTemplates = parsePages()
+var pageTemplates = mustParsePageTemplates()
 
-func parsePages() map[string]htmlpage.Template {
+func mustParsePageTemplates() map[string]htmlpage.Template {
 	files, err := fs.Glob(templates, "templates/pages/*.html")
 	if err != nil {
 		panic(err)

@@ -128,7 +128,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	h := Handover{Round: key.pseudonym(f.Round, ""), Bidder: key.pseudonym(f.Round, o.Supplier.ID), Until: f.Round.Until, Once: true}
 	_, err = s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
-		return key.sealOffer(f.Round, h.Bidder, o)
+		return key.encryptOffer(f.Round, h.Bidder, o)
 	})
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeLate {
 		return procedure.Errorf(procedure.Conflict, CodeLate, "已经过了最后报价的截止时间，这次没有收下。请马上联系采购单位。")

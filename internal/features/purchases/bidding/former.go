@@ -48,7 +48,7 @@ func (k Key) encryptFileKeys(bidder string, files []File) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode the keys of files: %w", err)
 	}
-	return k.roundLock(Round{}).Seal("files "+bidder, padToBlock(text)), nil
+	return k.roundCipher(Round{}).Seal("files "+bidder, padToBlock(text)), nil
 }
 
 func blobKeys(files []File) (keys []string) {

@@ -9,7 +9,7 @@ func (k Key) OffersOf(r Round, stored func(round string) ([]Sealed, error)) ([]O
 	}
 	offers := make([]Offer, len(kept))
 	for i, s := range kept {
-		if offers[i], err = k.openOffer(r, s.Bidder, s.Body); err != nil {
+		if offers[i], err = k.decryptOffer(r, s.Bidder, s.Body); err != nil {
 			return nil, err
 		}
 	}

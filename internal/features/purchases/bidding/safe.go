@@ -67,7 +67,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	}
 	kept, err := s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
-		return key.sealOffer(r, bidder, o)
+		return key.encryptOffer(r, bidder, o)
 	})
 	if err != nil && procedure.AsError(err) == nil {
 		return Receipt{}, err // the offer may have been stored, so its files must stay
@@ -106,7 +106,7 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 		if err != nil {
 			return nil, err
 		}
-		o, _ := key.openOffer(r, k.Bidder, k.Body) // a damaged offer keeps its receipt, and has no file that can be read
+		o, _ := key.decryptOffer(r, k.Bidder, k.Body) // a damaged offer keeps its receipt, and has no file that can be read
 		all[at[k.Bidder]] = Receipt{At: k.At, Fingerprint: Fingerprint(k.Body), Files: len(o.Files), Offer: o}
 	}
 	return all, err
@@ -141,7 +141,7 @@ func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string,
 	if err != nil {
 		return File{}, err
 	}
-	sealed := key.roundLock(r).Seal("file "+supplier, content)
+	sealed := key.roundCipher(r).Seal("file "+supplier, content)
 	sum := sha256.Sum256(sealed)
 	f := File{Name: name, Type: kind, Size: len(content), Key: hex.EncodeToString(sum[:])}
 	if err := s.Blobs.Put(ctx, f.Key, sealed, "application/octet-stream"); err != nil {

@@ -48,11 +48,11 @@ func (k Key) MessageAlias(seq int64, supplier string) string {
 	return hex.EncodeToString(alias[:16])
 }
 
-func (k Key) roundLock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
+func (k Key) roundCipher(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
 // decrypt decrypts data of round r. owner is the label with which the data was sealed; a mismatch or damage gives CodeBroken.
 func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
-	content, ok := k.roundLock(r).Open(owner, sealed)
+	content, ok := k.roundCipher(r).Open(owner, sealed)
 	if !ok {
 		return nil, undecryptableError()
 	}
@@ -66,19 +66,19 @@ func undecryptableError() error {
 // paddingBlock is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
 const paddingBlock = 1024
 
-func (k Key) sealOffer(r Round, bidder string, o Offer) ([]byte, error) {
+func (k Key) encryptOffer(r Round, bidder string, o Offer) ([]byte, error) {
 	text, err := json.Marshal(o)
 	if err != nil {
 		return nil, fmt.Errorf("encode an offer: %w", err)
 	}
-	return k.roundLock(r).Seal(bidder, padToBlock(text)), nil
+	return k.roundCipher(r).Seal(bidder, padToBlock(text)), nil
 }
 
 func padToBlock(text []byte) []byte {
 	return append(text, bytes.Repeat([]byte(" "), paddingBlock-len(text)%paddingBlock)...)
 }
 
-func (k Key) openOffer(r Round, bidder string, sealed []byte) (o Offer, err error) {
+func (k Key) decryptOffer(r Round, bidder string, sealed []byte) (o Offer, err error) {
 	text, err := k.decrypt(r, bidder, sealed)
 	if err != nil {
 		return o, err

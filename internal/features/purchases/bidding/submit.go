@@ -25,7 +25,7 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 	}
 	var current Offer
 	if len(stored) > 0 {
-		current, _ = key.openOffer(r, bidder, stored[0].Body) // a damaged offer can still be replaced
+		current, _ = key.decryptOffer(r, bidder, stored[0].Body) // a damaged offer can still be replaced
 	}
 	keys := map[string]string{} // by digest; empty until the file is stored
 	for _, f := range current.Files {

@@ -65,14 +65,14 @@ type ItemState struct {
 
 // Settled reports whether nothing is left to accept.
 func (s Stage) Settled() bool {
-	return !slices.ContainsFunc(s.Items, ItemState.isOpen)
+	return !slices.ContainsFunc(s.Items, ItemState.awaitsAcceptance)
 }
 
 func (s Stage) hasStoppedItem() bool {
 	return slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict == Stopped })
 }
 
-func (i ItemState) isOpen() bool { return i.Verdict == "" || i.Verdict == Rework }
+func (i ItemState) awaitsAcceptance() bool { return i.Verdict == "" || i.Verdict == Rework }
 
 // Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
 func Fold(entries []Entry) (*Book, error) {
@@ -219,7 +219,7 @@ func (b *Book) applyAcceptance(seq int, a Acceptance) {
 	s := &b.Stages[a.Milestone-1]
 	s.setVerdicts(a)
 	for _, j := range a.Items {
-		if item := s.Items[j.Item-1]; !item.isOpen() {
+		if item := s.Items[j.Item-1]; !item.awaitsAcceptance() {
 			b.post(seq, Open, Owed, item.Taken)
 			b.post(seq, Open, Claim, item.Fen-item.Taken)
 		}

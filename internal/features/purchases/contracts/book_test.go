@@ -338,7 +338,7 @@ func TestLedgerBalances(t *testing.T) {
 			case 0, 1:
 				a := accepted(t, m)
 				for n := range b.Stages[min(m, len(b.Stages))-1].Items {
-					if b.Stages[min(m, len(b.Stages))-1].Items[n].isOpen() || r.IntN(9) == 0 {
+					if b.Stages[min(m, len(b.Stages))-1].Items[n].awaitsAcceptance() || r.IntN(9) == 0 {
 						a.Acceptance.Items = append(a.Acceptance.Items, Judged{Item: n + 1, Verdict: []Verdict{Passed, Rework, Reduced}[r.IntN(3)], Fen: some(50_000_00), Why: "原因"})
 					}
 				}

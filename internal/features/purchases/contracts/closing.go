@@ -23,7 +23,7 @@ func (b *Book) fixFinalSum(seq int, day calendar.Date, total int64, payBy calend
 	for i := range b.Stages {
 		b.Stages[i].Items = slices.Clone(b.Stages[i].Items)
 		for j := range b.Stages[i].Items {
-			if item := &b.Stages[i].Items[j]; item.isOpen() {
+			if item := &b.Stages[i].Items[j]; item.awaitsAcceptance() {
 				b.post(seq, Open, Claim, item.Fen)
 				item.Verdict = Stopped
 			}

@@ -34,12 +34,12 @@ func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
 // checkVoucher refuses a payment or a return whose voucher the book already has.
 func (b *Book) checkVoucher(e Entry) error {
 	if found := b.paymentsWithVoucher(e, anyYear); len(found) > 0 {
-		return b.refuseDuplicate(found[0])
+		return b.duplicateVoucherError(found[0])
 	}
 	return nil
 }
 
-func (b *Book) refuseDuplicate(old Payment) error {
+func (b *Book) duplicateVoucherError(old Payment) error {
 	return conflictf(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
 		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
@@ -58,7 +58,7 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	case e.asPayment() != nil:
 		for _, old := range b.paymentsWithVoucher(e, e.asPayment().Day.Year) {
 			if old.Fen == e.asPayment().Fen {
-				return nil, b.refuseDuplicate(old)
+				return nil, b.duplicateVoucherError(old)
 			}
 			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)
 		}

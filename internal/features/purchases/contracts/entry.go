@@ -180,7 +180,7 @@ func (e Entry) milestoneNumber() int {
 	return 0
 }
 
-func (e Entry) movesMoney() bool { return e.Payment != nil || e.Return != nil }
+func (e Entry) isPaymentOrReturn() bool { return e.Payment != nil || e.Return != nil }
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 

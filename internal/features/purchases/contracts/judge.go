@@ -34,7 +34,7 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:
-		return b.checkWork(*e.Work, today)
+		return b.checkServiceRecord(*e.Work, today)
 	case e.Acceptance != nil:
 		return b.checkAcceptance(*e.Acceptance, today)
 	case e.Payment != nil:
@@ -44,13 +44,13 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case e.Supplement != nil:
 		return b.checkSupplement(*e.Supplement, l, today)
 	case e.Change != nil:
-		return b.checkChange(*e.Change)
+		return b.checkDueDateChange(*e.Change)
 	case e.Fund != nil:
 		return b.checkFund(*e.Fund, today)
 	case e.Review != nil:
 		return b.checkReview(e)
 	case e.Refund != nil:
-		return b.checkRefund(*e.Refund, today)
+		return b.checkDepositRefund(*e.Refund, today)
 	case e.Settlement != nil:
 		return b.checkSettlement(*e.Settlement, today)
 	case e.Termination != nil:
@@ -69,7 +69,7 @@ func (b *Book) stageAt(milestone int) (Stage, error) {
 	return b.Stages[milestone-1], nil
 }
 
-func (b *Book) checkWork(w Work, today calendar.Date) error {
+func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	s, err := b.stageAt(w.Milestone)
 	if err != nil {
 		return err
@@ -100,7 +100,7 @@ func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
 	}
 	seen := map[int]bool{}
 	for _, j := range a.Items {
-		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].isOpen() {
+		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].awaitsAcceptance() {
 			return invalidf(CodeMilestone, "验收的服务内容无效：没有这一项，或者已经验收。")
 		}
 		seen[j.Item] = true
@@ -115,7 +115,7 @@ func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
 		}
 	}
 	for i, item := range s.Items {
-		if item.isOpen() && !seen[i+1] {
+		if item.awaitsAcceptance() && !seen[i+1] {
 			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。", item.Name, b.cite("政府采购法实施条例第四十五条"))
 		}
 	}
@@ -207,7 +207,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
 }
 
-func (b *Book) checkChange(c Change) error {
+func (b *Book) checkDueDateChange(c Change) error {
 	s, err := b.stageAt(c.Milestone)
 	if err != nil {
 		return err
@@ -224,7 +224,7 @@ func (b *Book) checkChange(c Change) error {
 	return nil
 }
 
-func (b *Book) checkRefund(r Refund, today calendar.Date) error {
+func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
 	if b.findBond(r.Kind).Fen == 0 {
 		return invalidf(CodeBond, "合同没有这种保证金。")
 	}

@@ -168,7 +168,7 @@ func (b *Book) releaseTag(e Entry) string {
 		return "contractTermination"
 	case e.Supplement != nil || e.Change != nil || e.Settlement != nil:
 		return "contractAmendment"
-	case subject.Acceptance == nil && !subject.movesMoney():
+	case subject.Acceptance == nil && !subject.isPaymentOrReturn():
 		return "contractUpdate"
 	case e.Undo != nil:
 		return "implementationUpdate"

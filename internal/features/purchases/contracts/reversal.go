@@ -83,7 +83,7 @@ func (b *Book) dependsOn(later, e Entry) bool {
 	case e.Supplement != nil:
 		return later.milestoneNumber() == b.milestoneAddedBy(e.Seq)
 	case e.Settlement != nil || e.Termination != nil:
-		return later.movesMoney()
+		return later.isPaymentOrReturn()
 	}
 	return false
 }

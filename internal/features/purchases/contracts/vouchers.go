@@ -8,7 +8,7 @@ import (
 )
 
 // ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the voucher, or "".
-func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) (string, error) {
+func ContractWithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) (string, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
 	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}
 	for _, b := range books {

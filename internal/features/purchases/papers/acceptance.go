@@ -42,7 +42,7 @@ type Item struct {
 }
 
 // defineAcceptance defines the acceptance certificate (验收书): its template, sample and loader.
-func (s Source) acceptanceKind() document.Kind {
+func (s Source) defineAcceptance() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
 		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
 		Template: readTemplates("acceptance"), Sample: sample.acceptances(sampleBooks())[0].data, OnePage: true,
@@ -89,7 +89,7 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 // newCertificate returns the certificate of a milestone's nth acceptance, without its verdicts.
 func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int) actDocument[Acceptance] {
 	part := b.Stages[milestone-1].Name + textIf(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
-	d := Acceptance{Head: f.head(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
+	d := Acceptance{Head: f.commonPlaceholders(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
 		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: formatISODay(b.Term.From) + "至" + formatISODay(b.Term.Until), Places: f.communityNames(act, b.Communities), Part: part,
 		Group: slices.Repeat([]string{""}, spareRows)}
 	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}

@@ -129,7 +129,7 @@ func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) 
 
 // signedHead returns the common placeholders of a contract or grant agreement. ended formats its status with the termination day.
 func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
-	h := f.head(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
+	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
 	h.Day = formatDay(c.SignedOn)
 	if !c.TerminatedOn.IsZero() && h.Status == "" {
 		h.Status = fmt.Sprintf(ended, formatDay(c.TerminatedOn)) + "。以下是签订时的文本"
@@ -138,7 +138,7 @@ func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 }
 
 // defineContract defines the contract document (合同): its template, sample and loader.
-func (s Source) contractKind() document.Kind {
+func (s Source) defineContract() document.Kind {
 	return document.Define(document.Spec[Contract]{
 		Key: contractKey, Title: "合同", Procedures: []procedure.Kind{purchaseKind},
 		Template: readTemplates("contract", "clauses", "signatures"), Sample: sample.contracts(nil)[0].data,
@@ -192,7 +192,7 @@ type Agreement struct {
 var instalments = []Part{{Name: "首期款", Due: "签订本协议以后"}, {Name: "中期款", Due: "通过中期评估以后"}, {Name: "尾款", Due: "验收、结算以后"}}
 
 // defineAgreement defines the grant agreement (资助协议): its template, sample and loader.
-func (s Source) agreementKind() document.Kind {
+func (s Source) defineAgreement() document.Kind {
 	return document.Define(document.Spec[Agreement]{
 		Key: "grant.agreement", Title: "资助协议", Procedures: []procedure.Kind{projectKind},
 		Template: readTemplates("agreement", "signatures"), Sample: sampleGrant.agreements(nil)[0].data,

@@ -52,7 +52,7 @@ type Opening struct {
 const spareRows = 3
 
 // defineOpening defines the record of the bid opening (开标记录): its template, read permission and loader.
-func (s Source) openingKind() document.Kind {
+func (s Source) defineOpening() document.Kind {
 	return document.Define(document.Spec[Opening]{
 		Key: "purchase.opening", Title: "开标记录", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
 		Template: readTemplates("opening"), Sample: sample.openings()[0].data, OnePage: true,
@@ -72,7 +72,7 @@ func textIf(holds bool, text string) string {
 // openings returns the record of each opening of offers. A draft has spare rows.
 func (f caseFile) openings() (all []actDocument[Opening]) {
 	for _, o := range f.Openings {
-		d := Opening{Head: f.head(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: formatClosingTime(o.Project), Place: orBlank(o.Place),
+		d := Opening{Head: f.commonPlaceholders(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: formatClosingTime(o.Project), Place: orBlank(o.Place),
 			Ceiling: yuan(cmp.Or(o.Ceiling, o.Budget)), Count: strconv.Itoa(len(o.Bids)), Bidders: bidderRows(o.Bids), Negotiated: isNegotiated(o.Channel)}
 		if o.Draft {
 			d.Count, d.Bidders = "＿＿", append(d.Bidders, make([]Bidder, spareRows)...)
@@ -107,7 +107,7 @@ type ScoreRow struct {
 const biddersInTable = 5
 
 // defineScoreSheet defines a committee member's score sheet (评分表): its template, read permission and loader.
-func (s Source) scoreSheetKind() document.Kind {
+func (s Source) defineScoreSheet() document.Kind {
 	return document.Define(document.Spec[ScoreSheet]{
 		Key: "purchase.score_sheet", Title: "评分表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
 		Template: readTemplates("score_sheet"), Sample: sample.scoreSheets()[0].data,
@@ -149,7 +149,7 @@ func marksOf(b purchasing.Bid, member int) purchasing.Marks {
 
 // scoreSheetData returns the sheet of the member with an index, or a blank one for -1.
 func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet {
-	d := ScoreSheet{Head: f.head(e.Act, e.Project, "供评审人员打分、签字，尚未登记"), Member: blank}
+	d := ScoreSheet{Head: f.commonPlaceholders(e.Act, e.Project, "供评审人员打分、签字，尚未登记"), Member: blank}
 	if member >= 0 {
 		d.Member = orBlank(e.Members[member].Name)
 	}
@@ -215,7 +215,7 @@ type Summary struct {
 }
 
 // defineScoreSummary defines the summary of scores (评分汇总表): its template, read permission and loader.
-func (s Source) scoreSummaryKind() document.Kind {
+func (s Source) defineScoreSummary() document.Kind {
 	return document.Define(document.Spec[Summary]{
 		Key: "purchase.score_summary", Title: "评分汇总表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
 		Template: readTemplates("score_summary"), Sample: sample.summaries()[0].data, OnePage: true,
@@ -231,7 +231,7 @@ func (f caseFile) summaries() (all []actDocument[Summary]) {
 		if !isScored(e.Channel) || e.Failed {
 			continue
 		}
-		d := Summary{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未登记"), Members: make([]string, spareRows), Priced: e.Channel != rules.Grant, Weight: e.Weight}
+		d := Summary{Head: f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未登记"), Members: make([]string, spareRows), Priced: e.Channel != rules.Grant, Weight: e.Weight}
 		if len(e.Members) > 0 {
 			d.Members = nil
 		}

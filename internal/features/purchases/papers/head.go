@@ -18,7 +18,7 @@ type Words struct {
 }
 
 // methodTerms returns a procurement method's Chinese names for its documents, offers, committee, award and report.
-func wordsOf(c rules.Channel) Words {
+func methodTerms(c rules.Channel) Words {
 	switch c {
 	case rules.Tender:
 		return Words{"招标文件", "投标文件", "评标委员会", "中标", "评标报告"}
@@ -49,8 +49,8 @@ type Head struct {
 
 // commonPlaceholders returns the placeholders that all purchase documents share. a gives the document's date and round, and says
 // whether it is a draft or void. draft is the status note that a draft shows.
-func (f caseFile) head(a purchasing.Act, p purchasing.Project, draft string) Head {
-	h := Head{Words: wordsOf(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
+func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, draft string) Head {
+	h := Head{Words: methodTerms(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
 		Day: formatDayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
 	if a.Round > 1 {
 		h.Project += fmt.Sprintf("（第 %d 次）", a.Round)

@@ -30,12 +30,12 @@ type AwardLetter struct {
 }
 
 // defineAwardLetter defines the letter to the winner (成交通知书): its template, sample and loader.
-func (s Source) awardLetterKind() document.Kind {
+func (s Source) defineAwardLetter() document.Kind {
 	return document.Define(document.Spec[AwardLetter]{
 		Key: awardLetterKey, Title: "成交通知书", Procedures: []procedure.Kind{purchaseKind},
 		Template: readTemplates("award_letter"), Sample: sample.awardLetters()[0].data, OnePage: true,
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[AwardLetter], error) { return f.awardLetters(), nil }, func(f caseFile) (string, string) {
-			return wordsOf(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果以后")
+			return methodTerms(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果以后")
 		}),
 	})
 }
@@ -49,7 +49,7 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 		if a.Draft && !canReadEvaluation(f.Case) { // the winner is not public yet
 			continue
 		}
-		d := AwardLetter{Head: f.head(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: formatSum(a.Winner.Final),
+		d := AwardLetter{Head: f.commonPlaceholders(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: formatSum(a.Winner.Final),
 			Term: formatTerm(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
 			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: textIf(a.WinnerPays, yuan(a.AgencyFee))}
 		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
@@ -73,7 +73,7 @@ type Reply struct {
 }
 
 // defineReply defines the reply to a supplier's challenge (质疑答复函): its template, sample and loader.
-func (s Source) replyKind() document.Kind {
+func (s Source) defineReply() document.Kind {
 	return document.Define(document.Spec[Reply]{
 		Key: replyKey, Title: "质疑答复函", Procedures: []procedure.Kind{challengeKind},
 		Template: readTemplates("reply"), Sample: sample.replies()[0].data, OnePage: true,
@@ -87,7 +87,7 @@ func (f caseFile) replies() []actDocument[Reply] {
 		return nil
 	}
 	r, reply := f.Remedy, f.Remedy.Reply
-	d := Reply{Head: f.head(reply.Act, purchasing.Project{Number: r.Number, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
+	d := Reply{Head: f.commonPlaceholders(reply.Act, purchasing.Project{Number: r.Number, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
 		By: r.By, Received: formatDay(r.Received), About: r.About, Points: nonBlankLines(r.Points), Reasons: nonBlankLines(orBlank(reply.Reasons)), Ruling: orBlank(reply.Ruling),
 		Authority: cmp.Or(reply.Authority, "本级财政部门"), Complaint: f.Figures["complaint"], ComplainBy: textIf(!reply.ComplainBy.IsZero(), formatDay(reply.ComplainBy))}
 	return []actDocument[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}

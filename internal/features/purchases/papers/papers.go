@@ -38,8 +38,8 @@ type Source struct {
 
 // Kinds returns the kinds of document in the order of a purchase.
 func (s Source) Kinds() []document.Kind {
-	return []document.Kind{s.solicitationKind(), s.openingKind(), s.scoreSheetKind(), s.scoreSummaryKind(), s.reportKind(), s.awardLetterKind(), s.replyKind(), s.contractKind(),
-		s.agreementKind(), s.acceptanceKind()}
+	return []document.Kind{s.defineSolicitation(), s.defineOpening(), s.defineScoreSheet(), s.defineScoreSummary(), s.defineReport(), s.defineAwardLetter(), s.defineReply(), s.defineContract(),
+		s.defineAgreement(), s.defineAcceptance()}
 }
 
 //go:embed templates

@@ -18,14 +18,14 @@ func TestTemplates(t *testing.T) {
 
 func TestEveryMemberOfAConsortiumSigns(t *testing.T) {
 	t.Parallel()
-	text := documenttest.Text(t, Source{}.contractKind(), sample.contracts(nil)[0].data)
+	text := documenttest.Text(t, Source{}.defineContract(), sample.contracts(nil)[0].data)
 	require.Contains(t, text, "乙方（联合体成员）：示例-春晖社工中心")
 	require.Equal(t, 3, strings.Count(text, "代表签字、盖章"))
 }
 
 func TestOpeningHasFirstPricesOnly(t *testing.T) {
 	t.Parallel()
-	text := documenttest.Text(t, Source{}.openingKind(), sample.openings()[0].data)
+	text := documenttest.Text(t, Source{}.defineOpening(), sample.openings()[0].data)
 	require.Contains(t, text, "930,000.00")
 	require.NotContains(t, text, "900,000.00")
 }
@@ -40,7 +40,7 @@ func TestSolicitationIsWordedByMethod(t *testing.T) {
 	} {
 		s := sample.Solicitations[0]
 		s.Channel, s.Lots = channel, []purchasing.LotTerms{{Title: "助餐", Need: "送餐", Budget: 500_000_00}}
-		text := documenttest.Text(t, Source{}.solicitationKind(), sample.solicitationData(s))
+		text := documenttest.Text(t, Source{}.defineSolicitation(), sample.solicitationData(s))
 		require.Contains(t, text, c.says)
 		require.Contains(t, text, "第 1 包 500,000.00 元")
 		require.NotContains(t, text, c.not)

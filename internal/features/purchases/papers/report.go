@@ -44,12 +44,12 @@ type Member struct {
 }
 
 // defineReport defines the committee's report (评审报告): its template, read permission and loader.
-func (s Source) reportKind() document.Kind {
+func (s Source) defineReport() document.Kind {
 	return document.Define(document.Spec[Report]{
 		Key: "purchase.report", Title: "评审报告", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
 		Template: readTemplates("report"), Sample: sample.reports()[0].data,
 		List: newListFunc(s, s.loadReports, func(f caseFile) (string, string) {
-			return wordsOf(f.Channel).Report, textIf(f.takesOffers(), "开始评审以后")
+			return methodTerms(f.Channel).Report, textIf(f.takesOffers(), "开始评审以后")
 		}),
 	})
 }
@@ -71,7 +71,7 @@ func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Repo
 // reports returns the committee's report of each evaluation.
 func (f caseFile) reports() (all []actDocument[Report]) {
 	for _, e := range f.Evaluations {
-		d := Report{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: formatDayOf(e.Announced), Medium: orBlank(e.Medium), Closes: formatClosingTime(e.Project),
+		d := Report{Head: f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: formatDayOf(e.Announced), Medium: orBlank(e.Medium), Closes: formatClosingTime(e.Project),
 			Place: orBlank(e.Place), Met: formatDay(e.Day), Ceiling: yuan(cmp.Or(e.Ceiling, e.Budget)), Replaced: e.Replaced, Bidders: bidderRows(e.Bids),
 			Negotiated: isNegotiated(e.Channel), Talks: nonBlankLines(e.Talks), Finals: nonBlankLines(e.Finals), Collusion: e.Collusion, Results: resultRows(e, 0), Conclusion: conclusion(e), Dissent: nonBlankLines(e.Dissent)}
 		if e.TieRule != "" {
@@ -105,7 +105,7 @@ func conclusion(e purchasing.Evaluation) []string {
 	if isScored(e.Channel) {
 		order = "按总分由高到低，总分相同的按报价由低到高"
 	}
-	all := []string{order + "，推荐" + wordsOf(e.Channel).Win + "候选供应商如下："}
+	all := []string{order + "，推荐" + methodTerms(e.Channel).Win + "候选供应商如下："}
 	if e.Channel == rules.SoleSource {
 		all[0] = "经协商，推荐成交供应商如下："
 	}

@@ -12,13 +12,13 @@ import (
 )
 
 // sample and sampleGrant fill the previews of templates.
-var sample, sampleGrant = samples()
+var sample, sampleGrant = sampleCases()
 
 func sampleDay(month time.Month, n int) calendar.Date {
 	return calendar.Date{Year: 2027, Month: month, Day: n}
 }
 
-func samples() (purchase, grant caseFile) {
+func sampleCases() (purchase, grant caseFile) {
 	act := func(month time.Month, n int) purchasing.Act {
 		return purchasing.Act{At: sampleDay(month, n).Start(), Round: 1}
 	}

@@ -91,7 +91,7 @@ func scoringOf(p purchasing.Project) Scoring {
 }
 
 // defineSolicitation defines the procurement documents (采购文件): their template, sample and loader.
-func (s Source) solicitationKind() document.Kind {
+func (s Source) defineSolicitation() document.Kind {
 	return document.Define(document.Spec[Solicitation]{
 		Key: solicitationKey, Title: "采购文件", Procedures: []procedure.Kind{purchaseKind},
 		Template: readTemplates("solicitation", "clauses", "response_forms"), Sample: sample.solicitations()[0].data,
@@ -104,7 +104,7 @@ func (s Source) solicitationKind() document.Kind {
 // solicitations returns each version of the procurement documents.
 func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 	for _, s := range f.Solicitations {
-		p := actDocument[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: wordsOf(s.Channel).Documents, data: f.solicitationData(s)}
+		p := actDocument[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: methodTerms(s.Channel).Documents, data: f.solicitationData(s)}
 		if n := len(s.Corrections); n > 0 {
 			p.title += fmt.Sprintf("·第 %d 次更正后", n)
 		} else if s.Replaced {
@@ -119,7 +119,7 @@ func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 }
 
 func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
-	d := Solicitation{Head: f.head(s.Act, s.Project, "供审查使用，尚未发布"), Scoring: scoringOf(s.Project), Clauses: f.clauses(s.Act, s.Project, 0),
+	d := Solicitation{Head: f.commonPlaceholders(s.Act, s.Project, "供审查使用，尚未发布"), Scoring: scoringOf(s.Project), Clauses: f.clauses(s.Act, s.Project, 0),
 		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: formatClosingTime(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
 		Special: nonBlankLines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirmTerms(s.Project), Competes: s.TieRule != "", Negotiated: isNegotiated(s.Channel),

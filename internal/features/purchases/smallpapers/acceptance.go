@@ -35,7 +35,7 @@ type failure struct {
 	Problem string    `doc:"问题" help:"要求整改什么"`
 }
 
-func acceptanceKind() document.Kind {
+func defineAcceptance() document.Kind {
 	return document.Define(document.Spec[acceptance]{
 		Key: "small.acceptance", Title: "验收单", Procedures: []procedure.Kind{purchasing.Small}, Template: acceptanceTemplate, OnePage: true, List: listAcceptance,
 		Sample: acceptance{Purchase: samplePurchase, Approved: "3,000.00", Passed: true, Day: time.Date(2026, time.October, 18, 0, 0, 0, 0, time.UTC),
@@ -82,7 +82,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	default:
 		return nil, nil
 	}
-	data.Purchase = purchaseOf(c, f, doc.At)
+	data.Purchase = commonPlaceholders(c, f, doc.At)
 	doc.Data = func(context.Context) (acceptance, error) { return data, nil }
 	return []document.Document[acceptance]{doc}, nil
 }

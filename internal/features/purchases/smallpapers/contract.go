@@ -31,7 +31,7 @@ type contract struct {
 	PayWithin string    `doc:"付款天数" help:"验收后几日内付款；登记合同以前为空"`
 }
 
-func contractKind(ledger contracts.Reader) document.Kind {
+func defineContract(ledger contracts.Reader) document.Kind {
 	day := time.Date(2026, time.October, 12, 0, 0, 0, 0, time.UTC)
 	return document.Define(document.Spec[contract]{
 		Key: "small.contract", Title: "小额采购合同", Procedures: []procedure.Kind{purchasing.Small}, Template: contractTemplate,
@@ -62,7 +62,7 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	default:
 		return nil, nil
 	}
-	data.Purchase = purchaseOf(c, f, doc.At)
+	data.Purchase = commonPlaceholders(c, f, doc.At)
 	places := []string{data.Street}
 	if len(f.Communities) > 0 {
 		places = nil
@@ -71,12 +71,12 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 		places = append(places, c.UnitName(code, doc.At))
 	}
 	data.Places = strings.Join(places, "、")
-	doc.Data = func(ctx context.Context) (contract, error) { return data.withLedger(ctx, ledger, c.Number) }
+	doc.Data = func(ctx context.Context) (contract, error) { return data.withRegisteredTerms(ctx, ledger, c.Number) }
 	return []document.Document[contract]{doc}, nil
 }
 
 // withRegisteredTerms returns d with the number and payment period of the case's registered contract, if one is in force.
-func (d contract) withLedger(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
+func (d contract) withRegisteredTerms(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
 	all, err := ledger.Contracts(ctx)
 	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.IsInForceFor(number) })
 	if err != nil || i < 0 {

@@ -16,7 +16,7 @@ import (
 
 // Kinds returns the definitions of a small purchase's documents: the comparison of quotes, the contract and the acceptance note.
 func Kinds(ledger contracts.Reader) []document.Kind {
-	return []document.Kind{quotesKind(), contractKind(ledger), acceptanceKind()}
+	return []document.Kind{defineQuotes(), defineContract(ledger), defineAcceptance()}
 }
 
 // Purchase holds the placeholders that all documents have.
@@ -30,7 +30,7 @@ type Purchase struct {
 
 var samplePurchase = Purchase{Street: "梧桐里街道", Title: "重阳节活动的音响租赁", Item: "活动服务", Need: "音响一套，含调试。", Supplier: "东风商行"}
 
-func purchaseOf(c document.Case, f purchasing.SmallForm, at time.Time) Purchase {
+func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) Purchase {
 	return Purchase{Street: c.UnitName(c.Unit, at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
 }
 

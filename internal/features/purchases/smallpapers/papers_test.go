@@ -33,7 +33,7 @@ func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 		}
 		data, err := found[0].Data(t.Context())
 		require.NoError(t, err)
-		return documenttest.Text(t, acceptanceKind(), data)
+		return documenttest.Text(t, defineAcceptance(), data)
 	}
 	require.Empty(t, step("", "approval"))
 	require.Contains(t, step("agree", "acceptance"), "□ 合格")

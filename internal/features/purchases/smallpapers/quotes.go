@@ -32,7 +32,7 @@ type quote struct {
 	Note  string `doc:"备注" help:"“最低”“选定”"`
 }
 
-func quotesKind() document.Kind {
+func defineQuotes() document.Kind {
 	return document.Define(document.Spec[comparison]{
 		Key: "small.quotes", Title: "比价记录", Procedures: []procedure.Kind{purchasing.Small}, Template: quotesTemplate, OnePage: true, List: listQuotes,
 		Sample: comparison{Purchase: samplePurchase, Amount: "5,200.00", WhyChosen: "报价最低的一家当天不能送货。", Assessment: "本次 5,200.00 元，属于第二档。", Clerk: "丁一",
@@ -52,7 +52,7 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 		at, clerk = *revision.ClosedAt, revision.ActorName
 	}
 	tier, _, _ := strings.Cut(f.Assessment, "\n") // the other lines are hints for the approver
-	data := comparison{Purchase: purchaseOf(c, f, at), Quotes: rankQuotes(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
+	data := comparison{Purchase: commonPlaceholders(c, f, at), Quotes: rankQuotes(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
 	if f.PassesOverLowest() {
 		data.WhyChosen = f.WhyChosen
 	}

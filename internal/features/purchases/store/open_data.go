@@ -18,12 +18,12 @@ type settingRow struct {
 
 func (settingRow) TableName() string { return "settings" }
 
-func prefixSetting(district string) string { return "ocds.prefix." + district }
+func prefixSettingKey(district string) string { return "ocds.prefix." + district }
 
 // OpenDataPrefix returns the ocid prefix of a district, or "" if none is set.
 func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, error) {
 	var row settingRow
-	result := r.db.Read(ctx).Where("id = ?", prefixSetting(district)).Limit(1).Find(&row)
+	result := r.db.Read(ctx).Where("id = ?", prefixSettingKey(district)).Limit(1).Find(&row)
 	return row.Value, db.ErrorOf(result, "read the prefix of open data")
 }
 
@@ -31,10 +31,10 @@ func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, e
 func (w *Writer) SetOpenDataPrefix(ctx context.Context, district, prefix string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var old settingRow
-		if err := tx.Where("id = ?", prefixSetting(district)).Limit(1).Find(&old).Error; err != nil || old.Value == prefix {
+		if err := tx.Where("id = ?", prefixSettingKey(district)).Limit(1).Find(&old).Error; err != nil || old.Value == prefix {
 			return err
 		}
-		if err := db.Replace(tx, "id").Create(&settingRow{prefixSetting(district), prefix}).Error; err != nil {
+		if err := db.Replace(tx, "id").Create(&settingRow{prefixSettingKey(district), prefix}).Error; err != nil {
 			return fmt.Errorf("set the prefix of open data: %w", err)
 		}
 		return core.Audit(tx, record.AuditEntry{Kind: record.AuditUnit, What: "设置开放数据前缀", Thing: district,

@@ -65,7 +65,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	switch stage {
 	case Correction.Name:
-		return f.settleCorrection(r.State, book), nil
+		return f.correctionSettlement(r.State, book), nil
 	case Acceptance.Name:
 		for _, m := range f.milestonesOfStage(book, stage) {
 			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
@@ -87,7 +87,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 		}
 	default:
-		return settleInstalment(f.milestonesOfStage(book, stage)), nil
+		return instalmentSettlement(f.milestonesOfStage(book, stage)), nil
 	}
 	return &purchasing.Settlement{}, nil
 }
@@ -102,7 +102,7 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 }
 
 // instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is unassessed or unpaid.
-func settleInstalment(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
+func instalmentSettlement(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
 	s := &purchasing.Settlement{}
 	for _, m := range milestones {
 		switch {

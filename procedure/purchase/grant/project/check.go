@@ -42,10 +42,10 @@ var stageChecks = map[string]struct {
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
 	"":              {check: (*checker).checkFiling},
-	Agreement.Name:  {check: (*checker).checkAgreement, propose: (*checker).agreementProposals},
-	Acceptance.Name: {booked: true, check: (*checker).checkAcceptance, propose: (*checker).acceptanceProposals},
-	Correction.Name: {booked: true, check: (*checker).deriveCorrection, propose: (*checker).correctionProposals},
-	Settlement.Name: {booked: true, check: (*checker).checkSettlement, propose: (*checker).settlementProposals},
+	Agreement.Name:  {check: (*checker).checkAgreement, propose: (*checker).agreementDefaults},
+	Acceptance.Name: {booked: true, check: (*checker).checkAcceptance, propose: (*checker).acceptanceDefaults},
+	Correction.Name: {booked: true, check: (*checker).deriveCorrection, propose: (*checker).correctionDefaults},
+	Settlement.Name: {booked: true, check: (*checker).checkSettlement, propose: (*checker).settlementDefaults},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -74,7 +74,7 @@ func (k *checker) checkFiling() {
 }
 
 // agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a start date is entered.
-func (k *checker) agreementProposals() map[string]any {
+func (k *checker) agreementDefaults() map[string]any {
 	if k.Call == nil || !k.form.From.IsZero() {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (k *checker) checkAgreement() {
 }
 
 // acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the form has verdicts.
-func (k *checker) acceptanceProposals() map[string]any {
+func (k *checker) acceptanceDefaults() map[string]any {
 	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
 		return nil
 	}
@@ -164,7 +164,7 @@ func (k *checker) checkAcceptance() {
 }
 
 // settlementDefaults returns the ledger's recognised expenses as the suggested value of the field spent, or nil if it is filled in.
-func (k *checker) settlementProposals() map[string]any {
+func (k *checker) settlementDefaults() map[string]any {
 	if k.form.Spent != nil || k.Spent == nil {
 		return nil
 	}

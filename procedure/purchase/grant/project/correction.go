@@ -28,7 +28,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 }
 
 // correctionDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
-func (k *checker) correctionProposals() map[string]any {
+func (k *checker) correctionDefaults() map[string]any {
 	if !k.Assessed || len(k.Accepted) == 0 {
 		return nil
 	}
@@ -38,12 +38,12 @@ func (k *checker) correctionProposals() map[string]any {
 // deriveCorrection sets the derived acceptance fields to the contract ledger's current values, or clears them before an acceptance.
 func (k *checker) deriveCorrection() {
 	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
-	maps.Copy(k.derived, k.correctionProposals())
+	maps.Copy(k.derived, k.correctionDefaults())
 }
 
 // correctionSettlement returns the ledger's corrections that the stage Correction is to record, or a blocking error while a
 // reversed final acceptance has not been repeated.
-func (f Form) settleCorrection(s State, book *purchasing.ContractBook) *purchasing.Settlement {
+func (f Form) correctionSettlement(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
 		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			return purchasing.BlockStage("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)

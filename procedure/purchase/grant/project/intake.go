@@ -36,7 +36,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		c.Granted = calendar.DateOf(who.Filed)
 	}
 	if stageChecks[who.Stage].booked {
-		if err := i.loadBook(ctx, form, who, &c); err != nil {
+		if err := i.loadLedgerInto(ctx, form, who, &c); err != nil {
 			return procedure.Check{}, err
 		}
 	}
@@ -44,7 +44,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 }
 
 // loadLedgerInto fills c with the contract ledger's verdicts, participants and amounts, and whether the case passed Acceptance.
-func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
+func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
 	book, err := i.ContractBook(ctx, who.Case)
 	if err != nil || book == nil {
 		return err

@@ -27,11 +27,11 @@ type State struct {
 
 // Fold computes the state of a project from its events.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) (err error) {
+func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 	s.Opened = cmp.Or(s.Opened, calendar.DateOf(m.At))
 	switch p := payload.(type) {
 	case procedure.Entered:

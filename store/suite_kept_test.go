@@ -131,6 +131,7 @@ func testSessions(t *testing.T, b storetest.Bundle) {
 	require.EqualValues(t, 1, n)
 	require.NoError(t, x.DeleteCtx(ctx, "token-1"))
 	require.NoError(t, x.DeleteCtx(ctx, "token-1"))
+	require.NoError(t, x.CommitCtx(ctx, "token-1", []byte("of a request in flight"), storetest.Now.Add(time.Hour)))
 	_, found, err = x.FindCtx(ctx, "token-1")
 	require.NoError(t, err)
 	require.False(t, found)

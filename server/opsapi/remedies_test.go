@@ -61,6 +61,21 @@ func TestRemedy_OnACase(t *testing.T) {
 	require.Len(t, w.Commands(), n)
 }
 
+func TestRemedy_OnACaseBeyondTheFirstPage(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	var held []string
+	for i := range 50 {
+		held = append(held, fmt.Sprintf("XW-AA-2026-%03d", i+1))
+	}
+	remedies := "/incidents/" + w.Stuck(ops.Overdue, "XW-CZ", append(held, w.TaskID)...) + "/remedies"
+	c := w.As("operator")
+	all := c.Do(http.MethodPost, remedies, `{"remedy":"urge","version":1,"reason":"群众来电"}`)
+	servertest.RefusedWith(t, all, http.StatusUnprocessableEntity, "remedy.many")
+	last := c.Do(http.MethodPost, remedies, `{"remedy":"urge","version":1,"reason":"群众来电","cases":["XW-ZR-2026-014"]}`)
+	require.True(t, servertest.Read[opsapi.RemedyResult](t, last).Results[0].Done)
+}
+
 // A task without a deadline can be urged, reassigned and reported, also where its stage names no superior.
 func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
 	t.Parallel()

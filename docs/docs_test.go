@@ -175,8 +175,13 @@ var (
 	lower   = regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 )
 
+var (
+	definesFlags = regexp.MustCompile(`\) add\w+Flags\(`)
+	callsFlags   = regexp.MustCompile(`\.add\w+Flags\(`)
+)
+
 // runs tells whether our programs have the commands of a line, and the last of them its flags. A command and its flags are made in one
-// function; flags that several commands share, in one called addFlags.
+// function; flags that several commands share, in one called add…Flags.
 func (p project) runs(line string) bool {
 	m := running.FindStringSubmatch(line)
 	if m == nil {
@@ -204,9 +209,9 @@ func (p project) runs(line string) bool {
 			return false
 		}
 	}
-	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !strings.Contains(f, ") addFlags(") }), "")
+	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !definesFlags.MatchString(f) }), "")
 	return slices.ContainsFunc(last, func(f string) bool {
-		if strings.Contains(f, ".addFlags(") {
+		if callsFlags.MatchString(f) {
 			f += shared
 		}
 		return !slices.ContainsFunc(args, func(arg string) bool {

@@ -18,6 +18,9 @@ import (
 	"gongzhi/server/servertest"
 )
 
+// An ended session keeps an empty row for a minute, so that a request in flight cannot store it again.
+const countOpenSessions = "SELECT count(*) FROM sessions WHERE length(data) > 0"
+
 func TestLoginAndLogout(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -34,14 +37,14 @@ func TestLoginAndLogout(t *testing.T) {
 	require.Equal(t, []string{"desk", "launch", "cases", "lists", "notices", "deadlines", "registers"}, me.Menu)
 	kept := c.Cookie
 	_, token, _ := strings.Cut(kept, "=")
-	require.Equal(t, 1, w.Rows("sessions"))
+	require.Equal(t, 1, w.Number(countOpenSessions))
 	require.Zero(t, w.Number("SELECT count(*) FROM sessions WHERE token = '"+token+"'"), "the store sees only hashes")
 	left := c.Keyed("", http.MethodDelete, "/session", nil)
 	require.Equal(t, 204, left.Code)
 	require.Contains(t, left.Header().Get("Set-Cookie"), "Max-Age=0", "whoever leaves takes the cookie along")
 	c.Cookie = kept
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
-	require.Zero(t, w.Rows("sessions"))
+	require.Zero(t, w.Number(countOpenSessions))
 }
 
 // TestSessionEnds is everything that kills a session, each at the next request.
@@ -68,7 +71,7 @@ func TestSessionEnds(t *testing.T) {
 			require.Empty(t, ended.Header().Values("Set-Cookie"), "a late answer must not sign out whoever has followed")
 			_, err := w.Sessions().Sweep(t.Context())
 			require.NoError(t, err)
-			require.Zero(t, w.Rows("sessions"))
+			require.Zero(t, w.Number(countOpenSessions))
 		})
 	}
 }
@@ -144,7 +147,7 @@ func TestCookie(t *testing.T) {
 			w.App.Server.Handler().ServeHTTP(rec, r)
 			if c.cookie == "" {
 				servertest.RefusedWith(t, rec, 403, "auth.insecure")
-				require.Zero(t, w.Rows("sessions"))
+				require.Zero(t, w.Number(countOpenSessions))
 				return
 			}
 			require.Equal(t, 200, rec.Code, rec.Body.String())

@@ -58,8 +58,8 @@ type Activities struct {
 	Connections Connections
 }
 
-// Record appends events to a case's event log. It is idempotent by case and sequence number, so Temporal may retry it. If the log
-// lacks earlier events, it fails, or returns missing = true if reserve is set, which means that the caller can resend them.
+// Record appends events to a case's event log, idempotently by case and sequence number. If the log lacks earlier events, Record
+// fails, unless reserve says that the caller still has those events and can resend them: then it returns missing = true.
 func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event, reserve bool) (missing bool, err error) {
 	_, err = a.Recorder.Append(ctx, number, events)
 	if refusal, is := errors.AsType[*procedure.Error](err); is && reserve && refusal.Code == record.CodeGap {

@@ -44,7 +44,7 @@ type BatchRun struct {
 	After time.Duration `json:"after,omitempty"` // the delay before the next call of RunBatch
 }
 
-// RunBatch applies a batch's remedy to its next BatchSlice cases at most. Progress is in the database, so it is safe to retry.
+// RunBatch applies a batch's remedy to at most BatchSlice further cases. Progress is in the database, so it is safe to retry.
 func (b *Batches) RunBatch(ctx context.Context, id string) (BatchRun, error) {
 	stopping := activity.GetWorkerStopChannel(ctx)
 	beat := func() bool {

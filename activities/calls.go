@@ -32,9 +32,9 @@ const (
 	maxInterval      = time.Hour
 )
 
-// CallSystem makes one attempt to deliver a call to another system, and returns "" if it has arrived. A failed attempt returns an
-// error, so that Temporal retries it. A call that is not Persistent instead returns the reason as failure after a permanent
-// failure or quickAttempts attempts. The receiver recognises repetitions by the call's id.
+// CallSystem makes one attempt to deliver a call to another system, which recognises repetitions by the call's id. It returns "" and
+// nil if the call has arrived, and otherwise an error, so that Temporal retries. Unless c.Persistent is set, it gives up after a
+// permanent failure or after quickAttempts attempts: it then returns the reason as failure, and no error.
 func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall) (failure string, err error) {
 	err = a.Caller.Call(ctx, c)
 	f, failed := errors.AsType[*record.CallFailure](err)

@@ -95,8 +95,8 @@ func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *S
 	return nil
 }
 
-// saveDraftOnRefusal returns the final state to store for a resent command that was refused. After a conflict it also saves the
-// user's opinion as a draft, as the HTTP request would have done if it were still waiting.
+// saveDraftOnRefusal saves the user's input in c as a draft if c was refused for a conflict and is not a filing, as the HTTP request
+// would have done. For every refusal it returns the command's final state, which the caller stores.
 func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
 	end := record.Refused(refusal)
 	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasUserInput() {
@@ -125,7 +125,7 @@ func (r *Housekeeping) RemindContracts(ctx context.Context) error {
 	return runIfSet(ctx, r.ContractReminders)
 }
 
-// RemindPolls notifies organisers of the turnout, and asks for the second entry of paper ballots.
+// RemindPolls tells the organisers of polls the turnout, and reminds them of paper ballots that must still be entered a second time.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }
 
 func runIfSet(ctx context.Context, run func(context.Context) error) error {

@@ -24,8 +24,8 @@ type ListNumber struct {
 	District string `json:"district,omitempty"`
 }
 
-// NumberList allocates the next version number of a district's task list (清单), once for each r.Key, and reports which of
-// r.Changed have left the list. For a stand-alone street that has joined a district, it uses that district's list.
+// NumberList allocates the next version number of a district's task list (清单); the same r.Key gets the same number. n.Gone names the
+// items of r.Changed that are no longer on the list. A stand-alone street that has joined a district uses that district's list.
 func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumber, err error) {
 	owner, err := a.Lists.ListOwner(ctx, r.District)
 	if err != nil {

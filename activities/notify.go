@@ -63,7 +63,7 @@ func (p *Notifier) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
 // Posted counts the outcomes of one batch of deliveries.
 type Posted struct {
 	Sent   int  `json:"sent"`
-	Again  int  `json:"again"`
+	Again  int  `json:"again"` // deliveries that will be retried
 	Failed int  `json:"failed"`
 	More   bool `json:"more"` // more deliveries may be due: send the next batch now
 }
@@ -114,7 +114,7 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 	return ctx, cancel
 }
 
-// whyUnsendable returns why a delivery cannot be sent any more, or "": its channel or its address was removed after it was queued.
+// whyUnsendable returns a reason if the delivery's channel or address was removed after it was queued, and "" if it can be sent.
 func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	switch {
 	case p.senderOf(d) == nil:

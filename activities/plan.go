@@ -114,7 +114,8 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	return p, nil
 }
 
-// planPeople sets p's holders, which of them are vacant or recused, the superiors for escalation, and p.Merged.
+// planPeople sets in p the stage's holders (r.Chosen, else r.Person, else those of r.Seat), which of them are vacant or recused, and
+// the superiors for escalation. With r.OfEach it sets p.Merged if the community r.Target has merged with another one of the case.
 func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
 	day := calendar.DateOf(r.Now).String()
 	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
@@ -193,8 +194,9 @@ const (
 	afternoon = 14 * time.Hour
 )
 
-// Ladder returns a deadline's reminders (提前提醒 remindDays working days ahead, 黄牌, 到期, 红牌, and 上报上级 if superior), or nil
-// while it is paused. It drops past ones, but sets the latest past card and a past escalation to now. number is for Spread.
+// Ladder returns a deadline's alarms: an early reminder remindDays working days ahead, the yellow card, the due day, the red card
+// and, if superior is set, the escalation. It returns nil for a paused deadline. Past alarms are dropped, except the latest card
+// and the escalation, which are moved to now. number is the case's number, from which Spread derives a small delay.
 func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superior bool, number string, now time.Time) []procedure.Alarm {
 	if d.Open {
 		return nil
@@ -226,8 +228,8 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	return out
 }
 
-// alarmsBeforeDue returns those of 提前提醒 (if remindDays > 1), 黄牌 and 到期 that come after the period's start. A short period has
-// the last two at 9:00 and 14:00 of its last day; a period in hours has them after half and three quarters of it.
+// alarmsBeforeDue returns the early reminder (if remindDays > 1), the yellow card and the due-day alarm, except any before d.Anchor.
+// The last two come at 9:00 and 14:00 of the last day if isShortPeriod, and after half and three quarters of a period in hours.
 func alarmsBeforeDue(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
 	before := func(n int) time.Time { return workdayBefore(cal, d.Day, n).Start().Add(morning) }
 	early, yellow, due := before(remindDays), before(1), d.Day.Start().Add(morning)

@@ -15,7 +15,7 @@ type Connections interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
-// addServiceAccount puts the service account of the external system r.System first in p.Holders, if both exist and are enabled.
+// addServiceAccount puts the service account of the connection r.System first in p.Holders, unless either is missing or disabled.
 func (a *Activities) addServiceAccount(ctx context.Context, r PlanRequest, p *Plan) error {
 	all, err := a.Connections.Connections(ctx, r.District)
 	if err != nil {

@@ -19,7 +19,8 @@ type staffing struct {
 	Parties
 }
 
-// findRecused returns the holders for which only parties to the case could act, with substitutes. Without r.Opening it returns nil.
+// findRecused returns the holders who may not act because all their people are parties to the case (回避), with their substitutes.
+// It returns nil if r.Opening or a.Parties is nil.
 func (a *Activities) findRecused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
 	o := r.Opening
 	if o == nil || a.Parties == nil {

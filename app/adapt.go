@@ -28,7 +28,7 @@ type storeWriter struct {
 	kinds procedureSet
 }
 
-// StartCase implements cases.Commands. It numbers and stores a filing, and returns its command and false if it was stored before.
+// StartCase gives a filing its case number, stores it and returns its command. The bool is false if the filing was already stored.
 func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{

@@ -73,7 +73,7 @@ type resource struct {
 	close func(context.Context) error
 }
 
-// onClose registers f to be called by Close.
+// onClose registers f to be called by Close; name identifies the resource in the error.
 func (a *App) onClose(name string, f func(context.Context) error) {
 	a.resources = append(a.resources, resource{name, f})
 }

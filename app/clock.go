@@ -30,7 +30,7 @@ type clockStore interface {
 
 type signalFunc func(ctx context.Context, numbers []string, signal string, payload any) error
 
-// Mapping returns the mapping from engine time to case time that filings carry.
+// Mapping returns the current mapping from engine time to case time. Each filing takes a copy of it to its workflow.
 func (k *clock) Mapping() procedure.Clock {
 	if k.skipped != nil {
 		return procedure.Clock{Since: k.skipped.EngineNow(), At: k.skipped.CaseNow(), Speed: 1}
@@ -51,7 +51,8 @@ func (k *clock) engineNow() time.Time {
 	return time.Now()
 }
 
-// restore loads a demo's stored clock, or begins one at start. It stores a new clock or a changed speed and signals open cases.
+// loadOrCreateDemoClock puts a demo's stored clock in force at the given speed; without one, it creates a clock whose case time
+// is start. If the clock is new or its speed has changed, it stores the clock and signals every open case.
 func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
 	old, known, err := loadClock(ctx, k.store)
 	if err != nil {

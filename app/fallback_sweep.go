@@ -163,7 +163,7 @@ func (w *sweepTimer) isDue(last, now time.Time) bool {
 	return now.Sub(w.since) >= w.limit
 }
 
-// noteOwnSweep restarts the timer with the shorter limit fallbackEvery, after this server has swept.
+// noteOwnSweep records that this server has swept at the case time last, and restarts w at now with the shorter limit fallbackEvery.
 func (w *sweepTimer) noteOwnSweep(last, now time.Time) {
 	w.last, w.since, w.limit = last, now, fallbackEvery
 }

@@ -74,7 +74,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	return forecast.Of(ctx, c, f.clock.Now(), assumed)
 }
 
-// Rehearse simulates one path through a definition, starting at from, and returns the resulting events as a diary.
+// Rehearse simulates a case of definition d that is filed at from and takes the path way. It returns the events as readable lines.
 func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return nil, err

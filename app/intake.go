@@ -40,7 +40,8 @@ func (r *intakeReader) UnitsAt(ctx context.Context, district string, level proce
 	return unitsAt(all, district, level), err
 }
 
-// unitsAt returns the codes of a district's enabled units of one level. A street that has joined a district stands for that district.
+// unitsAt returns the codes of a district's enabled units of one level. If district is the code of a formerly stand-alone street,
+// it uses the district that this street has joined.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
 	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
 		district = all[i].District // a street filed the case while it was its own district

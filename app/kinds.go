@@ -17,7 +17,7 @@ import (
 // Procedure is a procedure added to the catalogue, with its workflow and its intake.
 type Procedure struct {
 	procedure.Procedure
-	Carry  workflows.Func
+	Carry  workflows.Func // the procedure's workflow
 	Intake procedure.Intake
 }
 
@@ -27,6 +27,7 @@ type procedureSet struct {
 	store *stores.Reader
 }
 
+// all returns the built-in procedures, those of Parts.Procedures and, once the store is open, the published definitions.
 func (k procedureSet) all() []procedure.Procedure {
 	if k.store != nil {
 		return k.store.Catalog()

@@ -26,9 +26,9 @@ const MaxCachedCases = 10_000
 // cachedCaseSize is the heap and the stacks of a cached case. Cached cases take at most a third of the memory limit.
 const cachedCaseSize = 96 << 10
 
-// LimitMemory sets the process's soft memory limit and the number of cached cases. It raises the limit while garbage collection would
-// dominate, unless GOMEMLIMIT set it. Until ctx ends, an idle program returns free memory to the system. It must be called before any
-// worker is made, those of the embedded engine too: the first fixes the size of the cache.
+// LimitMemory sets the process's soft memory limit, and limits the workflow cache to cachedCases, or fewer if memory is short. Until
+// ctx ends, a goroutine raises the memory limit under heavy garbage collection (unless GOMEMLIMIT is set) and releases memory when
+// the program is idle. Call it before any worker is created, also the embedded engine's: the first worker fixes the cache's size.
 func LimitMemory(ctx context.Context, cachedCases int) {
 	l := memoryLimit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
@@ -92,7 +92,7 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	})
 }
 
-// raise returns 1.5 times the current limit (is), capped at l.most but never below the current limit. It sets nothing.
+// raisedLimit returns 1.5 times the current limit, which is passed in bytes, but at most l.most and never less than the current limit.
 func (l memoryLimit) raise(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
 // idleLimit returns the soft limit for an idle program: twice the live bytes, within l's range. With less, a worker with thousands

@@ -74,7 +74,7 @@ func (c *services) buildPurchases() (module.Module, error) {
 	return m, nil
 }
 
-// assemble builds the core's services and the modules of the core and of list into c. It does no I/O, so dependencies may be nil.
+// assemble builds c's shared services, the core's modules and those of the features in list. It does no I/O, so c's clients may be nil.
 func (c *services) assemble(list []feature) error {
 	s := c.store
 	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}

@@ -69,7 +69,8 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 	}
 }
 
-// unconfirmedFilings returns a function that lists filings pending for over sweepEvery, among the oldest maxUnconfirmed commands.
+// unconfirmedFilings returns a function that lists the filings which the engine has not confirmed within sweepEvery. That function
+// looks only at the oldest maxUnconfirmed pending commands.
 func unconfirmedFilings(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)

@@ -21,7 +21,7 @@ func (c *services) newRecovery(eng *engine.Engine) *recovery.Service {
 	}
 }
 
-// pastActivityResults returns the results that a past call of an activity may have had, for recovery, or nil if no module knows it.
+// pastActivityResults returns the candidates for a past activity call's result, which recovery tries, or nil if no module has any.
 func (c *services) pastActivityResults(ctx context.Context, call record.PastCall) ([]any, error) {
 	if call.Activity == "ChildWinners" {
 		winners, err := c.cases.Winners(ctx, call.Args[0].(procedure.Child))

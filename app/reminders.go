@@ -19,7 +19,7 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
-// queueDigests queues today's daily summaries (每日汇总), unless it is before notify.DigestTime or this process has queued them.
+// queueDigests queues today's summaries (每日汇总). It does nothing before notify.DigestTime, or if this process has already done so.
 func (c *services) queueDigests(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()

@@ -92,7 +92,7 @@ type blobStore interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// newServices builds what both server and worker need. sweeps is the client of the housekeeping's namespace.
+// newServices builds the dependencies that server and worker share, but no modules. sweeps is the client of the housekeeping namespace.
 func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{

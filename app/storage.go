@@ -42,7 +42,8 @@ type storage struct {
 	probe  opsapi.FilesFigures
 }
 
-// newStorage returns the monitor of files, disks and backups. Except in a demo, it stores when backups were first expected.
+// newStorage returns the monitor of files, disks and backups. Except in a demo, it stores the time of the installation's first
+// start, from which a backup counts as overdue until there is one.
 func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool) (*storage, error) {
 	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
 	if demo {

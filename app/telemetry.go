@@ -126,6 +126,7 @@ type setGauge = func(name, label string, value float64)
 
 func boolGauge(on bool) float64 { return map[bool]float64{true: 1}[on] }
 
+// databaseMetrics returns the gauges that are read from the database: pending commands, incidents, detector runs and deliveries.
 func databaseMetrics(s *stores.Store, k *clock) telemetry.Source {
 	return telemetry.Source{Name: "database", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_commands_pending", Help: "Commands stored and not confirmed yet."},

@@ -119,7 +119,8 @@ const Pollers = 32
 // promptedScheduleEvery is the interval of the schedules that a worker.Prompter triggers when they have work.
 const promptedScheduleEvery = 10 * time.Minute
 
-// newHousekeepingCheck returns a function that reports whether housekeeping is due: for an unconfirmed command, a batch or a new day.
+// newHousekeepingCheck returns a function that reports whether housekeeping is due: a command has been pending for over
+// notifyEvery, a batch is running, or the day has changed in case time since the function's last call.
 func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	day := calendar.DateOf(k.Now())
 	return func(ctx context.Context) (bool, error) {
@@ -134,8 +135,8 @@ func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool
 	}
 }
 
-// activateWorkerVersion routes both namespaces' work to this version if it is new, and else warns if another version has the work.
-// It does nothing without worker versioning.
+// activateWorkerVersion routes the work of both Temporal namespaces to this program version if the version is new to the engine.
+// If the work stays with another version, it logs a warning. It does nothing without worker versioning.
 func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c clients) error {
 	if cfg.WorkerVersion() == "" {
 		return nil

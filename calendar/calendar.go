@@ -74,8 +74,7 @@ func (c *Calendar) addTable(t YearTable) {
 	}
 }
 
-// With returns a Calendar that also holds t, in place of an earlier table of the
-// same year.
+// With returns a new Calendar that also holds t, in place of any table of the same year. It refuses what New refuses.
 func (c *Calendar) With(t YearTable) (*Calendar, error) {
 	tables := []YearTable{t}
 	for year, old := range c.tables {
@@ -102,8 +101,7 @@ func (c *Calendar) Loaded(year int) bool {
 	return ok
 }
 
-// Version identifies the tables by their years and a digest of their contents. The same tables give the same version on
-// every machine.
+// Version identifies the loaded tables by their own versions and a digest of their contents. It is the same on every machine.
 func (c *Calendar) Version() string { return c.version }
 
 func (c *Calendar) computeVersion() (string, error) {
@@ -139,7 +137,7 @@ func (c *Calendar) DayOff(d Date) string {
 	return c.describeDay(d)
 }
 
-// describeDay says in Chinese why d is a working day or a day off; it is empty for an ordinary weekday.
+// describeDay returns the ledger's Chinese note on d: day off, make-up working day, or year not loaded. It is "" for a normal weekday.
 func (c *Calendar) describeDay(d Date) string {
 	if label, off := c.off[d]; off {
 		return label
@@ -208,9 +206,8 @@ func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 	return d, provisional
 }
 
-// WorkdaysBetween returns the number of working days later than after, up to and
-// including through. It is 0 when through is not later, or when a day is outside
-// the years 1 to 9999.
+// WorkdaysBetween returns the number of working days later than after, up to and including through. It is 0 when through is not
+// later, or when a day is outside the years 1 to 9999.
 func (c *Calendar) WorkdaysBetween(after, through Date) int {
 	if !after.Valid() || !through.Valid() {
 		return 0

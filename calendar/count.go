@@ -80,8 +80,8 @@ func clonePauses(pauses []Pause) []Pause {
 	return out
 }
 
-// findPause returns the pause that excludes day d from the count, preferring one without an end. A pause covers the days after
-// that of From, up to and including that of To.
+// findPause returns a pause that excludes day d from the count, preferring one without an end. A pause excludes the days from the
+// day after Pause.From up to and including the day of Pause.To.
 func findPause(d Date, pauses []Pause) (p Pause, ok bool) {
 	for _, q := range pauses {
 		if !d.After(DateOf(q.From)) || (q.To != nil && d.After(DateOf(*q.To))) {
@@ -160,8 +160,8 @@ func (c *Calendar) countDaysForward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// recordIfPaused reports whether a pause covers day, and only then adds day to the ledger. count of the period's need days have
-// passed; if the pause has no end, d becomes Open with the rest as Remaining.
+// recordIfPaused reports whether a pause covers day, and if so adds day to d's ledger as paused. need is the period's length in
+// days, and count the days counted so far. If the pause has no end, it sets d.Open, and d.Remaining to need minus count.
 func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	p, ok := findPause(day, d.Pauses)
 	if !ok {
@@ -179,8 +179,8 @@ func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	return true
 }
 
-// rollForward returns day, or for a day off the next unpaused working day (民法典, art. 203). It adds the days passed to d's ledger
-// with count as their Count, and updates d.Provisional. At a pause without an end it stops and makes d Open.
+// rollForward returns day if it is a working day, else the next unpaused working day (民法典, art. 203). It adds the days passed to
+// d's ledger with the unchanged total count, and updates d.Provisional. At a pause without an end it stops and sets d.Open.
 func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {

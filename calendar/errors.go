@@ -2,8 +2,7 @@ package calendar
 
 import "fmt"
 
-// Codes of the errors of this package. They are stable: callers and screens may
-// depend on them.
+// Codes of the errors of this package. They are stable: callers and screens may depend on them.
 const (
 	CodeDate   = "calendar.invalid_date"
 	CodeAnchor = "calendar.invalid_anchor"
@@ -40,8 +39,7 @@ func (e *Error) Error() string { return e.Text }
 // ErrorCode returns the stable code, for callers that know only the interface.
 func (e *Error) ErrorCode() string { return e.Code }
 
-// Is reports whether target is an Error with the same code, so that callers can
-// write errors.Is(err, &calendar.Error{Code: calendar.CodePause}).
+// Is reports whether target is an *Error with the same code, for errors.Is(err, &calendar.Error{Code: calendar.CodePause}).
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code

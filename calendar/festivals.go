@@ -71,7 +71,8 @@ func statutoryDaysOf(year int) []statutoryDay {
 	return days
 }
 
-// checkFestivals refuses a table that makes statutory days working days, and lists them. Years before 2008 pass; after 2060 all fail.
+// checkFestivals refuses t if a statutory day off is a working day, given t's days off and make-up working days. It accepts every
+// year before 2008, and refuses every year after 2060, whose festivals are unknown.
 func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	if t.Year < firstFestivals {
 		return nil

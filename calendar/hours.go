@@ -81,7 +81,8 @@ func (c *Calendar) countHoursBackward(d *Deadline) {
 	last.Note = joinNotes(last.Note, "至 "+formatMinute(d.Due))
 }
 
-// writeHourLedger adds a ledger line for each day from the anchor to end. need is the length of the period; out are the pauses.
+// writeHourLedger adds a ledger line for each day from d.Anchor to end: the due time, or the start of the open pause if d.Open.
+// need is the length of the period, and out holds the merged pauses.
 func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []pauseSpan) {
 	d.addLedgerDay(DateOf(d.Anchor), StatusStart, 0, "自 "+formatMinute(d.Anchor)+" 起算")
 	for day := DateOf(d.Anchor); !day.After(DateOf(end)); day = day.AddDays(1) {

@@ -77,8 +77,9 @@ const (
 	maxHolidayDays = 366 // of one holiday
 )
 
-// readPassage adds a passage's holiday and notes its unused dates. A passage without a name, of another year, or tentative and
-// repeated or unreadable, goes to readOtherSentences instead.
+// readPassage parses a passage as one holiday, adds it to a.sections, and adds notes about the dates that it leaves out. It passes
+// the passage to readOtherSentences instead if it names no holiday of this year, or is tentative and repeats a holiday. An
+// unreadable passage is an error, unless it is tentative or is a regional one that grants no day off.
 func (a *noticeParser) readPassage(p passage) error {
 	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.findHoliday(p.name) != nil {
 		a.readOtherSentences(p.sentences)
@@ -105,7 +106,7 @@ func (a *noticeParser) readPassage(p passage) error {
 	return nil
 }
 
-// readOtherSentences handles sentences that belong to no holiday: it applies extensions and notes all other dates.
+// readOtherSentences applies each sentence that extends a holiday, and warns in a.notes of every other one that contains a date.
 func (a *noticeParser) readOtherSentences(sentences []string) {
 	for _, sentence := range sentences {
 		if a.applyExtension(sentence) {
@@ -192,8 +193,8 @@ func (s *section) errorf(format string, args ...any) error {
 // maxHolidayGap is how many days a further day off may lie from the holiday's others.
 const maxHolidayGap = 7
 
-// readSentences reads this holiday's days into s up to the first unrelated sentence, and returns the sentences from there on. It
-// notes unused text in asides. It refuses a holiday without days off, a day neither off nor worked, and a distant day off.
+// readSentences parses this holiday's days into s, and returns the rest from the first unrelated sentence on. It reports skipped text
+// in asides.notes. It refuses a holiday without days off, a day neither off nor worked, and a day off that is far from the others.
 func (s *section) readSentences(sentences []string, asides *arrangement) (rest []string, err error) {
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
@@ -297,7 +298,7 @@ func (s *section) readDays(body string) error {
 	return nil
 }
 
-// takePendingDays returns days plus s.pendingDays, which it clears. If there were any, it keeps their number in s.lastGroupSize.
+// takePendingDays returns days with s.pendingDays appended. It clears s.pendingDays, and saves a non-zero count in s.lastGroupSize.
 func (s *section) takePendingDays(days []Date) []Date {
 	if len(s.pendingDays) > 0 {
 		s.lastGroupSize = len(s.pendingDays)
@@ -310,8 +311,8 @@ func (s *section) takePendingDays(days []Date) []Date {
 // maxBreakDays is more days than a holiday ever had: a longer span is a mistake.
 const maxBreakDays = 31
 
-// addDay adds the date in m, a match of noticeWord, or the range that it ends, to s.pendingDays. A missing year or month is that of
-// the last pending day. It refuses an invalid date, a wrong weekday, and a reversed or overlong range.
+// addDay appends the date in m, a match of noticeWord, to s.pendingDays; if s.inRange, it appends every day up to that date. Year and
+// month default to those of the last pending day. It refuses an invalid date, a wrong weekday, and a reversed or overlong range.
 func (s *section) addDay(m []string) error {
 	d := Date{Year: s.year}
 	if n := len(s.pendingDays); n > 0 {

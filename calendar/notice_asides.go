@@ -119,7 +119,7 @@ const (
 	notePartly = "「%s」里有日期没有读入，请对照年历核对。"
 )
 
-// noteUnreadText adds a note about an unused text if the text has a date. note is a format; its %s gets an excerpt around the date.
+// noteUnreadText appends a warning to a.notes if text contains a date. note is the warning's format; its %s gets an excerpt of text.
 func (a *arrangement) noteUnreadText(note, text string) {
 	at := anyDate.FindStringIndex(text)
 	if at == nil {
@@ -141,7 +141,7 @@ var fullWidth = strings.NewReplacer(",", "，", ":", "：", "(", "（", ")", "�
 // maxNotes is how many notes a notice gets; the rest are counted.
 const maxNotes = 30
 
-// limitNotes drops repeated notes and replaces those beyond maxNotes by their number.
+// limitNotes drops repeated notes in place, and replaces those beyond maxNotes with one note that says how many are omitted.
 func limitNotes(notes []string) []string {
 	seen := map[string]bool{}
 	notes = slices.DeleteFunc(notes, func(n string) bool {

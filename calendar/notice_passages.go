@@ -138,8 +138,9 @@ func headingInSentence(sentence string) (before string, p passage, body string) 
 	return m[1], passage{name: withoutQuotes.Replace(m[3]), year: m[2], tentative: true}, m[4]
 }
 
-// parseHeading reads the text before a colon (label) as the heading of a holiday. It returns a new passage and the text before the
-// holiday's name; the passage has no name if label is not a heading. closed means that the notice's list of holidays has ended.
+// parseHeading parses label, the text before a colon, as a holiday's heading; body is the text after the colon. It returns the text
+// before the holiday's name and a new passage, which has no name if label is no heading. closed means that the notice's list of
+// holidays has ended, so that most further headings are only tentative.
 func parseHeading(label, body string, closed bool) (before string, p passage) {
 	label = label[:afterName.FindStringIndex(label)[0]]
 	before = beforeName.FindString(label)

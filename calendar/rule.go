@@ -55,8 +55,7 @@ func formatAmount(n int, u Unit) string {
 // years, or 36,500 of the smaller units. Anything longer is a typing error.
 var maxPeriodLength = map[Unit]int{Hour: 36_500, Day: 36_500, Workday: 36_500, Month: 1_200, Year: 100}
 
-// Validate refuses an unknown unit, a negative number and an absurd length with
-// CodePeriod.
+// Validate refuses, with CodePeriod, an unknown unit, a negative number and a length above maxPeriodLength.
 func (p Period) Validate() error {
 	limit, known := maxPeriodLength[p.Unit]
 	switch {
@@ -116,9 +115,8 @@ type Rule struct {
 	ClearDays bool `json:"clear_days,omitempty"`
 }
 
-// Within returns the rule "within p after the event" (n 日内). A last day that is
-// a day off moves to the next working day for days, months and years; working
-// days end on a working day anyway and hours run through days off.
+// Within returns the rule "within p after the event" (n 日内). For days, months and years, a last day that is a day off moves to
+// the next working day. Working days end on a working day anyway, and hours run through days off.
 func Within(p Period) Rule {
 	r := Rule{Period: p, Direction: After, Kind: Due, Roll: None}
 	if p.Unit == Day || p.Unit == Month || p.Unit == Year {
@@ -127,9 +125,8 @@ func Within(p Period) Rule {
 	return r
 }
 
-// AtLeastBefore returns the rule "at least p before the event" (n 日前). The last
-// permitted day never moves later; use Rule.OnWorkday to move it to an earlier
-// working day when it is a day off.
+// AtLeastBefore returns the rule "at least p before the event" (n 日前). The last permitted day never moves later; use
+// Rule.OnWorkday to move it to an earlier working day when it is a day off.
 func AtLeastBefore(p Period) Rule {
 	return Rule{Period: p, Direction: Before, Kind: Due, Roll: None}
 }
@@ -139,8 +136,7 @@ func Publicity(p Period) Rule {
 	return Rule{Period: p, Direction: After, Kind: MinPublicity, Roll: None}
 }
 
-// OnWorkday returns the rule with its last day moved to a working day: to the next
-// one for a forward rule, to an earlier one for a backward rule.
+// OnWorkday returns r changed so that a last day on a day off moves to the next working day, or the previous one if r runs backward.
 func (r Rule) OnWorkday() Rule {
 	r.Roll = NextWorkday
 	if r.Direction == Before {

@@ -45,13 +45,11 @@ const (
 	maxTableBytes = 64 << 10
 	firstYear     = 1900
 	lastYear      = 2300
-	// minWorkdays refuses a table that can only be a mistake: real years have
-	// about 248 working days.
+	// minWorkdays refuses a table that can only be a mistake: real years have about 248 working days.
 	minWorkdays = 200
 )
 
-// ParseYear reads a YearTable from strict JSON and checks it with Validate.
-// It refuses unknown, repeated and differently written fields and trailing text.
+// ParseYear decodes and validates a YearTable. It refuses JSON with trailing text, or with an unknown, repeated or wrongly cased key.
 func ParseYear(data []byte) (YearTable, error) {
 	t, err := decodeTable(data)
 	if err != nil {
@@ -197,8 +195,8 @@ func (t YearTable) daySet(field string, days []Date) (map[Date]bool, error) {
 	return set, nil
 }
 
-// checkFixedDays refuses a table in which a statutory day of fixed date is a working day; New requires no more. It checks 2025
-// and later only: 2 May is a statutory day since the revision of 2024.
+// checkFixedDays refuses t if a statutory day of fixed date, such as 1 May, is a working day, given t's days off and make-up
+// working days. It accepts every year before 2025, because 2 May is a statutory day only since the revision of 2024.
 func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 	if t.Year < 2025 {
 		return nil

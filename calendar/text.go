@@ -56,8 +56,8 @@ func (l Left) String() string {
 	return text
 }
 
-// Text formats the deadline in Chinese for use in a sentence: 9月23日(周三). The year is added when it is not the year
-// of now, the time for periods in hours, 暂定 when the deadline is provisional. An open deadline has no day to name.
+// Text formats the deadline's last day in Chinese: 9月23日（周三）. It adds the year if that is not now's, the time for a period in
+// hours, and 暂定 if the deadline is provisional. For a paused (Open) deadline it says how much time will remain after the pause.
 func (d Deadline) Text(now time.Time) string {
 	if d.Open {
 		return "暂停计时，恢复后还剩 " + formatAmount(d.Remaining, d.leftUnit())

@@ -15,11 +15,11 @@ type Transcript struct {
 	Notes []string  `json:"notes"` // in Chinese: what the text says and the table cannot hold, or does not say
 }
 
-// Transcribe parses a year's holiday arrangement from one of three formats: the text of the State Council's notice, the common open-data
-// format (a JSON object whose days have isOffDay), or the format of ParseYear. It refuses a text that contradicts itself or the
-// calendar, with CodeNotice or a code of ParseYear: a weekday or a number of days that does not fit, a day of which it is not said
-// whether it is off. A regional holiday is read under its own name, and an extension below the notice is applied. Any other text
-// with a date, such as a recommendation, is left out and quoted in the notes; only the date under a signature is not.
+// Transcribe parses a year's holidays from the text of the State Council's notice, from the common open-data format (a JSON object
+// whose days have isOffDay), or from the format of ParseYear. It refuses, with CodeNotice or a code of ParseYear, a wrong weekday, a
+// wrong number of days, and a day that is declared neither off nor worked. It includes regional holidays under their own names, and
+// applies an extension of a holiday that follows the notice. It quotes any other text with a date, such as a recommendation, in the
+// notes and does not apply it. It ignores the date under a signature.
 func Transcribe(text []byte) (Transcript, error) {
 	text = bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(text), []byte("\ufeff")))
 	switch {

@@ -13,8 +13,8 @@ type Addressee struct {
 	Least  int     `json:"least,omitempty" doc:"the fewest people who may be chosen"`
 }
 
-// CheckAssignee returns nil if the case may be assigned to h, whose unit is at level, and the refusal otherwise. A named person
-// must hold the addressee's role too.
+// CheckAssignee returns nil if the case may be assigned to h, whose unit is at level, and the refusal otherwise. h needs a.Role and one of
+// a.Levels, if there are any, and must be a named person if a.People is set.
 func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	switch {
 	case h == nil && a.People > 0:

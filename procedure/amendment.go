@@ -90,8 +90,8 @@ func (d Snapshot) checkAmend(c Command) *Error {
 	return nil
 }
 
-// holdsSeat reports whether an actor has the seat's role in a unit that the seat allows. If d.Units is nil, only a seat at the
-// initiator restricts the unit.
+// holdsSeat reports whether by has the seat's role in an allowed unit. A seat at the initiator allows only the initiator's unit, and one
+// at the district any unit. Other seats allow d.Units, or any unit if that is nil.
 func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
 	case by.Role != seat.Role:
@@ -114,8 +114,8 @@ func NoSignerAfter(s Stage) *Error {
 	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", s.Title)
 }
 
-// checkAmendmentTask refuses, on the task of an amendment, a signer after the holder, and the amendment itself once it is no
-// longer possible. It returns nil for any other task.
+// checkAmendmentTask refuses two commands on an amendment's task: adding a signer after the holder (后加签), and the answer that makes the
+// change if the amendment is no longer possible. It returns nil for any other task.
 func (d Snapshot) checkAmendmentTask(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {

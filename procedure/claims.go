@@ -73,8 +73,7 @@ func DeclareClaim(ctx context.Context, subject string) error {
 	return nil
 }
 
-// TakeClaims returns the claims declared in ctx, for the transaction that stores the request. Later calls in the same attempt
-// return nil.
+// TakeClaims returns the claims declared in ctx for the transaction that stores the request. It then returns nil until the next attempt.
 func TakeClaims(ctx context.Context) []Claim {
 	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
 	if declared == nil || declared.taken {

@@ -23,7 +23,7 @@ type Cleaner interface {
 	Enter(row Registered)
 }
 
-// Run voids the poll, removes the list items and writes the register rows, as far as u asks. why is for the new list's notice.
+// Run has c void the poll if u.Poll is set, remove the case's list items if u.List is, and write u.Rows. why is for the new list's notice.
 func (u Cleanup) Run(c Cleaner, why string) {
 	if u.Poll {
 		c.VoidPoll()

@@ -69,11 +69,11 @@ type Command struct {
 	Answer   Answer     `json:"answer,omitempty"`
 	ReturnTo string     `json:"return_to,omitempty"` // stage name
 	Mode     ReturnMode `json:"mode,omitempty"`
-	Target   *Holder    `json:"target,omitempty"`  // the new holder, helper, signer, recipient of a copy or assignee
+	Target   *Holder    `json:"target,omitempty"`  // who receives the task, the request to help or sign, the copy, or the assigned case
 	Level    Level      `json:"level,omitempty"`   // the level of Target's unit, if an answer assigns the case to it
 	Removed  string     `json:"removed,omitempty"` // task id of the signer to remove
 	Leaver   string     `json:"leaver,omitempty"`  // the departed user whose task an administrator transfers (交接)
-	Days     int        `json:"days,omitempty"`    // the length of an extension, in the clock's unit, or of a display
+	Days     int        `json:"days,omitempty"`    // ActExtend: the extension, in the clock's unit. ActRepublish: the days of display
 	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
 	Notice   *Posted    `json:"notice,omitempty"`  // the notice to publish again or object to; its text is public
 	Amended  *Amended   `json:"amended,omitempty"` // set if the answer corrects the application
@@ -85,7 +85,7 @@ type Command struct {
 	AlsoTo []Holder     `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
 	Others []string     `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds
 	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
-	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: the holder's current state, or the units that now have the missing post
+	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: who can act on the task now, or the units that now have its missing post
 
 	Migrating *Migrating `json:"migrating,omitempty"`
 }
@@ -138,7 +138,7 @@ type CalendarNews struct {
 	Version string `json:"version"` // of the calendar in force
 }
 
-// UnmarshalJSON decodes the JSON object. It also accepts the bare year that earlier releases sent, and yields the zero value.
+// UnmarshalJSON decodes the JSON object. For the bare year that earlier releases sent, it sets n to the zero value.
 func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	var year int
 	if json.Unmarshal(raw, &year) == nil {
@@ -149,8 +149,8 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	return json.Unmarshal(raw, (*plain)(n))
 }
 
-// IsAnnouncedClock reports whether the last day of a clock has been announced to the public and so cannot be moved: a display
-// (公示), a period for objections, the window of a vote.
+// IsAnnouncedClock reports whether clock is the name of a publicly announced period, such as a display (公示) or the window of a vote. Its
+// last day is not recomputed for a new calendar, and users cannot pause or extend it. Only the workflow itself may extend it.
 func IsAnnouncedClock(clock string) bool {
 	return IsReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }

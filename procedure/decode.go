@@ -11,8 +11,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// Decode decodes a form strictly: unknown fields, names in another case, wrong types, impossible dates and trailing content are
-// refused.
+// Decode decodes a form strictly. It refuses unknown fields, keys in the wrong letter case, wrong types, bad dates and trailing content.
 func Decode[T any](raw []byte) (T, error) {
 	var form T
 	d := json.NewDecoder(bytes.NewReader(raw))

@@ -2,8 +2,8 @@ package procedure
 
 import "encoding/json"
 
-// describeRegisterEntry returns the event log's sentence for a register row that a case has written. The row's name is in the
-// event's Fields.
+// describeRegisterEntry returns the log's sentence for a register row that a case has written, named by its first column in e.Fields. If
+// that column was not filled in, the sentence says that no row was written.
 func describeRegisterEntry(e Event, p Registered) string {
 	text := "记入台账「" + p.Register + "」"
 	var values map[string]json.RawMessage

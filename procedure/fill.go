@@ -13,10 +13,10 @@ var (
 	clausePattern = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
 )
 
-// Fill substitutes the variables in the title and the text of a notice. Values are not scanned for further variables.
+// Fill returns the notice with each {variable} in its title and text replaced by value(name). Values are not scanned for more variables.
 //
-// A variable without a value is an error of the procedure: Missing names it, the record says so, and the tests of every procedure
-// refuse it. The case must go on all the same, so the notice is published without the clause in which the variable stands.
+// A variable whose value is "" is listed in Missing. That is a bug of the procedure, which the event log reports and its tests refuse.
+// The case must go on all the same, so Fill drops the variable from the title, and its whole clause from the text.
 func (n Posted) Fill(value func(name string) string) Posted {
 	fill := func(text string) (filled string, whole bool) {
 		whole = true

@@ -136,7 +136,7 @@ func decodeAs[P any](e Event) (payload P, err error) {
 	return payload, err
 }
 
-// add appends an event with its decoded payload to the matching list, updates the open stages, and makes it h.Last.
+// add appends the event m to the list of h for its payload's type, if any. It updates the open stages, Pinned, Closing, the form and Last.
 func (h *History) add(m Moment, payload any) {
 	if h.open == nil {
 		h.open = map[string]bool{}
@@ -184,7 +184,7 @@ func (h History) HasEntered(stage string) bool {
 	return slices.ContainsFunc(h.Entries, func(e StageEntry) bool { return e.Stage == stage })
 }
 
-// HasPassed reports whether the case has ever left a stage with an answer other than Abandon.
+// HasPassed reports whether the case has ever left a stage with an answer other than Abandon. A refusal or a return counts too.
 func (h History) HasPassed(stage string) bool {
 	return slices.ContainsFunc(h.Exits, func(e StageExit) bool { return e.Stage == stage && e.Answer != Abandon })
 }

@@ -196,7 +196,7 @@ func Figures(pack rules.Pack) map[string]int64 {
 	return m
 }
 
-// PreviewList returns a preview, without Changes, of the notice of a new list version. why is its reason, more an optional last line.
+// PreviewList returns a ListPreview with the notice of a new list version and no Changes. why is the reason, more an optional last line.
 func PreviewList(why, more string) ListPreview {
 	view := ListPreview{Changes: []ItemChange{}, Title: "社区工作清单变更公告", Text: "清单新版自公布之日起施行。" + why + "。"}
 	if more != "" {

@@ -35,8 +35,8 @@ func (s Set) Covers(o Set) bool {
 // for each unit, and the `every` line that gives it one for each period. The zero value has neither.
 type Scope struct{ Units, Periods string }
 
-// SharedSet returns set with its unit only if both scopes lie in the same per-unit loop (`each`) of a definition, and with its
-// period only if both lie in the same per-period loop (`every`).
+// SharedSet returns the part of set that applies in both s and other. It keeps the unit only if both lie in the same per-unit loop
+// (`each`) of a definition, and the period only if both lie in the same per-period loop (`every`).
 func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
@@ -188,9 +188,9 @@ func (p Procedure) comesAfter(stage, other string) bool {
 	return place(stage) > place(other) && !slices.Contains(at.Lane.Beside, stage)
 }
 
-// Focus returns the stored form and the submitted form as a stage sees them: without tables, and with the values for its unit and
-// period (set) as plain fields. It drops the submitted fields of parallel lanes and of other stages' sets, because the page may be
-// older than their answers.
+// Focus returns the stored form (current) and the submitted form (own) as a stage sees them, without tables. current gets the tables'
+// values for the stage's unit and period (set) as plain fields. own loses the fields of parallel lanes and of other repeated stages,
+// because the page may be older than their answers.
 func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (current, own json.RawMessage) {
 	at, _ := p.Stage(stage)
 	if len(p.Tables)+len(at.Lane.Beside) == 0 {

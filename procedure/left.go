@@ -34,7 +34,7 @@ func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	return said
 }
 
-// DaysLeft formats the time until the end of a day in calendar days, as displays and votes are counted.
+// DaysLeft formats the calendar days from now until end, the midnight that ends the last day. Displays and votes are counted that way.
 func DaysLeft(end, now time.Time) *TimeLeft {
 	d := calendar.Deadline{Day: calendar.DateOf(end.Add(-1)), Due: end, Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}}
 	return new(FormatTimeLeft(d.Left(nil, now), ""))

@@ -42,7 +42,7 @@ func (l IssuedLetter) Fill(text string) string {
 
 var weekdayOfDate = regexp.MustCompile(`(\d+年\d+月\d+日)（周.）`)
 
-// WithoutWeekdays writes the dates in a text as official documents do: 2026年9月7日.
+// WithoutWeekdays removes the weekday after each date in text, as official documents do: 2026年9月7日（周一） becomes 2026年9月7日.
 func WithoutWeekdays(text string) string { return weekdayOfDate.ReplaceAllString(text, "$1") }
 
 // Salutation returns the line that addresses the letter, or "".

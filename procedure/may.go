@@ -40,7 +40,7 @@ func (d Snapshot) checkCaseActive(c Command) *Error {
 	return nil
 }
 
-// Posts returns the roles that may perform an action without holding the task, or nil if the action is not tied to a role.
+// Posts returns the roles that may perform an action without holding the task; nil if it needs no role. A role "" means that nobody may.
 func (p Procedure) Posts(a Action) []Role {
 	switch a {
 	case ActTransfer, ActEscalate, ActExtend, ActSendBack, ActTerminate, ActSuspend, ActContinue, ActRepublish:
@@ -119,10 +119,10 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 	return nil
 }
 
-// checkWithdraw returns why an actor may not withdraw the case, or nil. An irrevocable or scheduled case cannot be withdrawn.
-// Otherwise the user who filed it may, as may that user's deputy and the post in which it was filed. For a service account, that
-// is any post of its unit that could have filed it. The server decides which residents may withdraw, and refuses a user who has
-// left the post.
+// checkWithdraw returns why by may not withdraw the case, or nil. Nobody may withdraw an irrevocable or scheduled case, and only a resident
+// a resident's case. Otherwise the filer, the filer's deputy and the post in which it was filed may; for a case of a service account, any
+// post of its unit that could have filed it may. Any resident passes while the case is Running: the server decides which residents may
+// withdraw, and refuses a user who has left the post.
 func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.IsSystem() && i.Name == SystemSchedule.Name {

@@ -69,9 +69,9 @@ func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	return d.checkActsForHolder(*t, c)
 }
 
-// checkActsForHolder allows the task's holder and the holder's deputy. In addition, an operator may transfer any task (改派), an
-// administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it, and a resident may
-// give the answers that are open to residents.
+// checkActsForHolder refuses c unless its actor holds the task or is the holder's deputy. It makes four exceptions: an operator may
+// transfer any task (改派), an administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it,
+// and a resident may give the answers that are open to residents.
 func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.IsHeldBy(c.Actor),
@@ -186,6 +186,7 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	return nil
 }
 
+// checkRemoveSigner refuses to remove a signer (减签) unless by holds t, t is open or answered, t.Late is unset, and a signer is pending.
 func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Live && !t.Done:
@@ -200,8 +201,9 @@ func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	return nil
 }
 
-// checkTakeBack returns why the actor cannot take back an answer (撤回), or nil. Its author can until a later holder has acted,
-// unless it is binding or an added signer's. Co-signers, earlier signers and holders on parallel lanes do not count as later.
+// checkTakeBack returns why by cannot take back t's answer (撤回), or nil. Only its author or the user represented can, and not if it is
+// binding or an added signer's, or a later holder has acted; co-signers, earlier signers and parallel lanes are not later. Once the round
+// has ended, the stage also needs CanTakeBack, and the case must not have moved on (d.Passed).
 func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {
@@ -243,7 +245,7 @@ func errLaterHolderActed(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
-// MayRead returns nil if c marks a copy (抄送) as read, its actor is the copy's recipient to, and the case is open; else the refusal.
+// MayRead checks a command c on a copy (抄送) whose recipient is to. It refuses c unless it is that recipient's ActRead in an open case.
 func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	switch {
 	case !d.State.Open():

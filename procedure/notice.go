@@ -54,7 +54,7 @@ func (p Posted) WithFacts(facts any) Posted {
 // Blocks returns the body of a notice that is being published: its blocks, or else its text as paragraphs.
 func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
 
-// Recorded returns the notice with the full body, facts and unit names stored in its event e; a repeated display stays unchanged.
+// Recorded returns p with the full body, facts and unit names stored in its event e, or p itself if an operator only displayed it again.
 // Text holds only what the workflow wrote: the plain text of what Intake.WriteNotice added is in e.Note.
 func (p Posted) Recorded(e Event) Posted {
 	var r NoticeRecord

@@ -37,10 +37,10 @@ func (p Party) includes(who Person) bool {
 	return slices.Contains(who.Units, p.Unit) && (p.Name == "" || identity.SameName(p.Name, who.Name))
 }
 
-// ExcludesApplicant reports whether an applicant who filed in the given post is recused from a stage. That holds for every stage except
-// the applicant's own work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage
-// says Judges or Screens. A director who is also the Party secretary (一肩挑) files as a duty, and so may still act in the secretary's
-// advisory stages and in those that are open to a secretary who files.
+// ExcludesApplicant reports whether an applicant who filed in the post filedAs is recused from s. Residents and p.ExOfficio never are.
+// Others are, unless s is their own work: its post could have filed the case at the same level, s.Judges is unset, and s.Screens is unset
+// or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a duty, and so may act in the secretary's stages
+// without Judges, if they are advisory or a secretary could have filed the case.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
@@ -114,7 +114,7 @@ func TargetRecused(h Holder, why, stage string) *Error {
 // stages that judge the election, as they would be if the community had filed it.
 const Electing PartyKind = "electing"
 
-// ElectingIn returns the staff of the community that holds an election as a party of kind Electing. It returns nil for an empty
+// ElectingIn returns one Party, of kind Electing, for all staff of the community that holds an election. It returns nil for an empty
 // code, which callers pass if the community itself is the applicant.
 func ElectingIn(community string) []Party {
 	if community == "" {

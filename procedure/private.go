@@ -22,8 +22,7 @@ func (p Procedure) Private() (map[string][]string, error) {
 	return ui.Only, nil
 }
 
-// Hidden returns the private fields that a user who only holds the given stages may not read. A stage may read the fields
-// that it writes.
+// Hidden returns the private fields that a user who holds only the given stages may not read. A stage may read the fields that it writes.
 func (p Procedure) Hidden(stages []string) ([]string, error) {
 	private, err := p.Private()
 	if err != nil || len(private) == 0 {

@@ -13,7 +13,7 @@ type Quorum struct {
 	Share *rules.Ratio `json:"share,omitempty" doc:"of all who are asked"`
 }
 
-// Needed returns how many of the seats must agree. A Count may exceed the seats.
+// Needed returns how many must agree if seats holders are asked. A fixed q.Count is returned even if it exceeds seats.
 func (q Quorum) Needed(seats int64) int64 {
 	if q.Share != nil {
 		return q.Share.Least(max(seats, 1))

@@ -23,8 +23,7 @@ func CaseOver() *Error {
 	return Errorf(Conflict, "case.closed", "办件已结束，不能再操作。")
 }
 
-// CaseIsSuspended is the refusal for a suspended case. by names who suspended it; the workflow knows only that it was an
-// operator.
+// CaseIsSuspended is the refusal for a suspended case. by names who suspended it; if by is empty, the message names an operator.
 func CaseIsSuspended(by string) *Error {
 	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", cmp.Or(by, Operator.Title()+"人员"))
 }
@@ -43,12 +42,12 @@ func TaskWaits() *Error {
 	return Errorf(Conflict, "task.blocked", "要等加签人或受委派人办完，才能办理。")
 }
 
-// NotInPost is the refusal for an action that needs another post.
+// NotInPost is the refusal for an action that requires the role needs, from a user who acts in the role has.
 func NotInPost(a Action, needs, has Role) *Error {
 	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。", a.Title(), needs.Title(), has.Title())
 }
 
-// NotInitiator is the refusal for a withdrawal by anybody but the applicant.
+// NotInitiator is the refusal for a withdrawal by anybody but the applicant. unit is the name of the applying unit.
 func NotInitiator(unit string) *Error {
 	return Errorf(Forbidden, "case.not_initiator", "只有申请单位%s可以撤销。", unit)
 }

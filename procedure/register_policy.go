@@ -42,14 +42,14 @@ var (
 // NamesPerson reports whether the title of a column suggests that it holds the name of a person.
 func (c Column) NamesPerson() bool { return personTitle.MatchString(c.Title) }
 
-// LooksPersonal reports whether the type or the title of a column suggests personal data.
+// LooksPersonal reports whether the column or a nested one is Private, holds a phone number, or has a title that suggests personal data.
 func (c Column) LooksPersonal() bool {
 	return c.Private || c.Type == FieldPhone || personalTitle.MatchString(c.Title) || slices.ContainsFunc(c.Columns, Column.LooksPersonal)
 }
 
-// WithDefaults fills in an empty Key and Readers. Key is KeyName if the first column, which all entries of a row have, names a
-// thing and not a person, and otherwise KeyCase. Readers is ReadersDistrict if such an entry belongs to a built-in template's
-// register and no column looks personal, and otherwise ReadersCase.
+// WithDefaults returns p with an empty Key and Readers filled in, unless p has no columns. Key defaults to KeyName if the first column
+// seems to name a thing and not a person, and otherwise to KeyCase. Readers defaults to ReadersDistrict if the default key is KeyName,
+// the register is one of templateRegisters and no column looks personal, and otherwise to ReadersCase.
 func (p Registered) WithDefaults() Registered {
 	if len(p.Columns) == 0 {
 		return p

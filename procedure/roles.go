@@ -102,7 +102,7 @@ func (r Role) Level() Level {
 	return Department
 }
 
-// IsDistrictRole reports whether a role belongs to a district's departments, not to a street, a community or any unit.
+// IsDistrictRole reports whether a role is a built-in one at department level. Assistant, UnitReader, Member and custom roles are not.
 func (r Role) IsDistrictRole() bool {
 	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()
 }

@@ -98,8 +98,7 @@ func (s Stage) Under(local rules.Sources) Stage {
 	return s
 }
 
-// Under returns the procedure with its figures, legal bases and help texts adapted to the rules r, such as a district's. A
-// procedure defined as data is returned as it is.
+// Under returns p with its figures, legal bases and help texts adapted to r, such as a district's rules, or unchanged if p has no Pack.
 func (p Procedure) Under(r Rules) (Procedure, error) {
 	if p.Pack == "" {
 		return p, nil

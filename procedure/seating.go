@@ -143,7 +143,7 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 	return nil, nil
 }
 
-// IsSame reports whether two holders are the same post or person, whatever they are called.
+// IsSame reports whether two holders have the same unit, role and user. It ignores their display names.
 func (h Holder) IsSame(o Holder) bool {
 	return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User
 }

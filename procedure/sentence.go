@@ -87,7 +87,7 @@ type Pending struct {
 	Recused     bool   // it is unmanned because all holders of its post are recused
 	Disabled    bool   // it is unmanned because the accounts of its holders are disabled
 	Delay       *Delay // set if its stage was overdue before the task reached the holder
-	Blocked     bool   // waits for a signer added before it, or for a helper
+	Blocked     bool   // the task waits for a signer added before it, or for a helper
 	Pause       *Standing
 	Still       *Suspension // set if the whole case is suspended
 }
@@ -164,6 +164,7 @@ func (p Procedure) StateName(s CaseState) string {
 	return p.Ending(s)
 }
 
+// describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, and its result.
 func (s Situation) describeEnded() Sentence {
 	w := sentenceBuilder{}.addStrong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
@@ -308,6 +309,7 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 // namesParty reports whether the wait is for somebody, and not for time alone.
 func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
+// addWait appends for whom or what x waits and, if x.Until is set, the last day of the wait or the day on which the awaited thing begins.
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
 		w = w.addStrong(x.Court).addPlain(" " + WaitSubject(x.For))
@@ -324,8 +326,7 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	return w
 }
 
-// WaitSubject returns what a wait is for without a leading 「等待」, so that it can follow 「等」 or 「等待」. It reads the
-// text because recorded waits have such texts, and a record is never rewritten.
+// WaitSubject removes a leading 等待 or 等候, which immutable old events contain, from what a wait is for, so that it can follow 「等」.
 func WaitSubject(what string) string {
 	for _, verb := range []string{"等待", "等候"} {
 		if rest, found := strings.CutPrefix(what, verb); found && rest != "" && !strings.HasPrefix(rest, "期") { // 等待期 is a noun
@@ -335,7 +336,7 @@ func WaitSubject(what string) string {
 	return what
 }
 
-// waitLabel returns the display text of what a wait is for. It turns a notice's title with 届满 into 「title」期满.
+// waitLabel returns WaitSubject(what) for display. It rewrites "X届满" as "「X」期满", unless X ends in 期.
 func waitLabel(what string) string {
 	what = WaitSubject(what)
 	if title, ends := strings.CutSuffix(what, "届满"); ends && title != "" && !strings.HasSuffix(title, "期") {
@@ -351,6 +352,7 @@ func (w sentenceBuilder) addStrong(text string) sentenceBuilder {
 	return append(w, Phrase{Text: text, Strong: true})
 }
 
+// addExpectedDay appends the day by which a task without a deadline is or was expected, or 未设期限 if day is zero.
 func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) sentenceBuilder {
 	switch {
 	case day.IsZero():

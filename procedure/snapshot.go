@@ -56,7 +56,7 @@ type TaskSnapshot struct {
 	User    string // who answered
 	For     string // the user whom User represented
 	Name    string // the display name of User
-	Shut    string // why it was closed without an answer, or will be
+	Shut    string // the reason why the task was or will be closed without an answer
 
 	Back     []string  // the stages to which the case can be returned from here
 	Corrects bool      // the answer may correct the application

@@ -214,7 +214,7 @@ func (o Option) IsCallBack() bool { return o.Resident != "" && !o.Applicant }
 // TakesForm reports whether the user sends the case's form with this answer, provided that the stage edits the form.
 func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
-// IsPlainForward reports whether the answer moves the case forward and needs no further input.
+// IsPlainForward reports whether the answer moves the case forward, is not marked Danger, and needs no input and no precondition.
 func (o Option) IsPlainForward() bool {
 	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == "" && o.Opens == nil
 }

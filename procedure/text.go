@@ -6,9 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// NormalizeText returns incoming text as it is validated and stored. Lines end in LF, the invisible marks that come with pasted text
-// are removed, and a text of invisible characters is empty. A text of nothing but ordinary white space stays, for the checks that trim it.
-// It is not for passwords and tokens.
+// NormalizeText cleans incoming text, but must not get passwords or tokens. It converts line ends to LF and removes the invisible marks of
+// pasted text. A blank text with invisible characters becomes ""; one of only ordinary white space stays, for the checks that trim it.
 func NormalizeText(text string) string {
 	if IsBlank(text) && strings.TrimSpace(text) != "" {
 		return ""

@@ -59,7 +59,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 	return end
 }
 
-// Period appends to t.Plan a period without a task, such as a display, and returns its end. by names who acts during it.
+// Period appends to t.Plan a period without a task, such as a display, and returns its end. by is the text shown as the step's Who.
 func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) time.Time {
 	d := t.deadline(span, from)
 	if t.Err != nil {

@@ -94,7 +94,7 @@ func (v VotingDays) datesAfter(notice calendar.Deadline) Dates {
 	return Dates{Notice: notice, Voting: new(endOf(notice.Due, v.Last.AddDays(max(delay, 0))))}
 }
 
-// ExtendedDeadline returns the deadline of a vote extended by some days, counted from its last day as its notice says.
+// ExtendedDeadline returns the new deadline of a vote that was to end at closes, extended by days calendar days after its last day.
 func ExtendedDeadline(cal *calendar.Calendar, closes time.Time, days int) (calendar.Deadline, error) {
 	return cal.Deadline(LastMoment(closes), calendar.Within(calendar.Period{N: days, Unit: calendar.Day}), nil)
 }

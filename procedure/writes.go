@@ -140,6 +140,7 @@ func decodeForComparison(raw json.RawMessage) any {
 	return pruneEmpty(v)
 }
 
+// pruneEmpty returns decoded JSON with normalised texts, and nil for false, zero and empty values. Objects lose their nil members.
 func pruneEmpty(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

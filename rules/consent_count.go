@@ -185,7 +185,7 @@ func (u RollUnit) check(c Counting) error {
 	return nil
 }
 
-// addEntries groups the sorted units into entries and adds up the roll's total.
+// addEntries groups the sorted units into r.Entries, one for each voter, and adds up r.Total. It refuses a total area that overflows.
 func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 	first := firstOfBuyer(units, o)
 	at := make([]int, len(units)) // by the index of an entry's first unit: the index of the entry
@@ -220,8 +220,8 @@ func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 	return nil
 }
 
-// firstOfBuyer returns for every unit the index of the first unit of the same entry. Entries are the connected components of
-// units that share a buyer key.
+// firstOfBuyer returns, for each unit, the index of the first unit that belongs to the same voter. Units belong to one voter if they
+// share one of their buyerKeys, directly or through other units.
 func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	first := make([]int, len(units))
 	find := func(i int) int {

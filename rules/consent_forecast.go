@@ -49,18 +49,18 @@ type Need struct {
 // Predict computes whether the vote under r is decided by the ballots cast so far. Pass final when a ballot that is
 // cast can no longer be changed.
 //
-// It is exact for every named rule and every mode of silent votes, though heads and area of the open entries are
-// linked:
+// The forecast is exact for all ConsentRules and every way of counting non-voters (Silent), although each open entry, a voter without
+// a ballot, brings its head and its area together:
 //
-//   - It surely fails when it fails with every open entry voting yes. That is the best
+//   - The vote surely fails when it fails with every open entry voting yes. That is the best
 //     ending for every test at once: a further yes raises participation, and raises a
 //     share of participants that is not above one.
-//   - It surely passes when every test is met at its own worst ending, for each test is
+//   - The vote surely passes when every test is met at its own worst ending, for each test is
 //     met at all endings just when it is met at its worst. A quorum is worst off when
 //     nobody else votes, consent when every open entry votes no: then the moving
 //     denominator, those who take part, has become the whole roll.
 //
-// For a custom rule it is never wrong, but if silent votes follow the majority it may report a decided vote as Open.
+// For a custom rule Predict is never wrong, but if silent votes follow the majority it may report a decided vote as Open.
 func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	if err := r.checkTotals(t); err != nil {
 		return Forecast{}, err
@@ -172,7 +172,7 @@ func (r Ratio) minAddedToPass(part, whole int64) int64 {
 
 func product(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.NewInt(b)) }
 
-// describe states the prospect in Chinese. Unless final is set, it adds that ballots can still be changed.
+// describe states the prospect in Chinese. If the prospect is not Open and final is false, it adds that ballots can still be changed.
 func (f Forecast) describe(final bool) string {
 	text := map[Prospect]string{
 		WillPass: "按已投的票，无论其余如何表决，票数都将达到规定比例。",

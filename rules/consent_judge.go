@@ -70,7 +70,7 @@ func (t TestResult) Fraction(c Counting) string {
 	return who + " " + part + "/" + t.Measure.formatAmount(t.Right, c)
 }
 
-// Needed formats the minimum that t required: 45 人. It is empty when no number would have been enough.
+// Needed formats the fewest heads or the least area that would have met t: 45 人. It is empty if no amount would have been enough.
 func (t TestResult) Needed(c Counting) string {
 	least := t.Ratio.Least(t.Right)
 	if least == Unreachable {

@@ -5,7 +5,7 @@ func quorumTest(m Measure, r Ratio) ConsentTest {
 	return ConsentTest{Key: "quorum." + string(m), Measure: m, Part: Participants, Whole: Everybody, Ratio: r}
 }
 
-// consentTest returns the test that the yes votes make up at least r of a group.
+// consentTest returns the test that the yes votes, measured in m, reach the ratio r of a group: the whole roll or the participants.
 func consentTest(m Measure, of Group, r Ratio) ConsentTest {
 	return ConsentTest{Key: "consent." + string(m), Measure: m, Part: Agreeing, Whole: of, Ratio: r}
 }

@@ -47,7 +47,7 @@ type ConsentTest struct {
 // Quorum reports whether t tests participation rather than consent.
 func (t ConsentTest) Quorum() bool { return t.Part == Participants }
 
-// Title names the two numbers of t in Chinese: 同意的业主人数／参与表决的业主人数.
+// Title names the numerator and the denominator of t in Chinese: 同意的业主人数／参与表决的业主人数.
 func (t ConsentTest) Title(c Counting) string {
 	return t.groupName(t.Part, c) + "／" + t.groupName(t.Whole, c)
 }
@@ -130,8 +130,7 @@ func (r ConsentRule) WithSilent(s Silent) (ConsentRule, error) {
 	return r, nil
 }
 
-// WithoutQuorum returns r without its optional quorum, and refuses where the quorum is
-// not optional or there is none.
+// WithoutQuorum returns a copy of r without its optional quorum. It refuses a rule that has no optional quorum.
 func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 	required := slices.DeleteFunc(slices.Clone(r.Tests), func(t ConsentTest) bool { return t.Optional })
 	if len(required) == len(r.Tests) {

@@ -16,7 +16,7 @@ func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
 func (t Totals) uncastWeight() Weight { return t.All.minus(t.castWeight()) }
 
-// check refuses totals that no roll can have.
+// check refuses totals whose parts exceed the whole roll, or in which a part or the remainder is an impossible weight (see isPossible).
 func (t Totals) check() error {
 	rest := t.All
 	for _, part := range []Weight{t.Yes, t.No, t.Abstain, t.Signed} {

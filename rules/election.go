@@ -107,7 +107,7 @@ func (e Election) areRelatives(a, b string) bool {
 func (e Election) isWoman(v Votes) bool        { return slices.Contains(e.Women, v.Name) }
 func (e Election) isSeatedWoman(s Seated) bool { return slices.Contains(e.Women, s.Name) }
 
-// validate refuses a malformed election. Faults reports the violations of the law in a well-formed one.
+// validate refuses an unknown mode or office, a repeated office, no contests, and voters or seats out of range. Faults checks the law.
 func (e Election) validate() error {
 	if e.Mode.Label() == "" {
 		return newError(CodeElection, "选举方式 %.60q 无效", e.Mode)

@@ -71,9 +71,9 @@ type OfficeResult struct {
 	Settled bool `json:"settled"`
 }
 
-// Count computes the result of a ballot from its count sheet. Results of re-votes are given in the order in which they were held: as long
-// as Revote is due in the result, hold it and count again with its sheet as well. It refuses an impossible sheet, with the code of Check,
-// and a re-vote that is not due (CodeRevote).
+// Count computes the result of a ballot from its count sheet. revotes are the sheets of the tie-breaks held so far, in order. While the
+// result has a Revote, the caller holds it and counts again with its sheet added. Count refuses an impossible sheet, with the code of
+// Check, and a re-vote that is not due (CodeRevote). A recall (see Recall.Ballot) is counted by its own rules, and revotes is ignored.
 //
 // Offices are settled from the highest down, because a lower one depends on who has a higher one:
 //

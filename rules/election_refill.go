@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Short reports whether a contest has too few candidates: there must be more than seats (art. 18).
+// Short reports whether a contest has too few candidates: the candidates must outnumber the seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
 // Refill returns a copy of the second or repeated ballot e, updated from list, the election with its current candidates. It adds
@@ -50,7 +50,7 @@ func (e Election) isCandidate(name string) bool {
 	return slices.ContainsFunc(e.Contests, func(c Contest) bool { return hasName(c.Candidates, name) })
 }
 
-// isEligible reports whether a person can still be elected to an office on a second ballot.
+// isEligible reports whether a second ballot can elect a person to o: they are not seated, barred, or excluded by kinship or sex.
 func (e Election) isEligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
 		// Of two relatives the one in the higher office stays, so a candidate for a lower office cannot win.

@@ -50,7 +50,7 @@ func (r ElectionRule) maxExtraCandidates(o Office) int64 {
 }
 
 // NewElectionRule builds the rule from the figures of an election pack, as returned by Pack.Values or stored with a case. It refuses a
-// figure that is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
+// missing figure (CodeFigureUnknown), except retired_votes, which counts as 0, and a choice that does not exist (CodeFigureValue).
 func NewElectionRule(figures map[string]int64) (ElectionRule, error) {
 	f := figureReader{figures: figures}
 	r := ElectionRule{
@@ -80,7 +80,7 @@ func (f *figureReader) value(key string) int64 {
 	return n
 }
 
-// readOption returns the option whose index is the value of figure key. Without one it returns the first, and f keeps an error.
+// readOption returns the option whose index is the figure key. A missing or invalid index gives options[0] and sets f.err if it is nil.
 func readOption[T any](f *figureReader, key string, options ...T) T {
 	n := f.value(key)
 	if n < 0 || n >= int64(len(options)) {

@@ -15,8 +15,8 @@ type seating struct {
 	err     error
 }
 
-// seatIncumbents seats the earlier holders of office o. Those who are elected to a higher office go to c.left instead, as do
-// those who are now barred (see isBarred) and were not members before a by-election.
+// seatIncumbents adds to c.seated those who held office o before this ballot. A holder goes to c.left instead if now elected to a higher
+// office, or if now barred (see isBarred) and not a member from before a by-election (Seated.Sitting).
 func (c *seating) seatIncumbents(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
@@ -48,8 +48,8 @@ func (c *seating) wasIneligible(name string) bool {
 	})
 }
 
-// isPassedOver reports whether v, who has withdrawn or died, is left out of the ranking of passed, those with enough votes. It
-// is false for anybody else. Under RetiredKeepPlace such a person is left out only if tied for the last seats, to avoid a re-vote.
+// isPassedOver reports whether v has withdrawn or died and is therefore left out when passed, the people with enough votes, are ranked.
+// Under RetiredKeepPlace such a person is left out only if tied for the last seats, to avoid a re-vote.
 func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 	if !hasName(c.e.Retired, v.Name) {
 		return false
@@ -157,8 +157,8 @@ func (c *seating) breakTies(o Office, sure, tied []Votes, seats int64) (in []Vot
 	return in, true
 }
 
-// seatWinners seats the winners in order of votes, skipping close relatives of those seated. Relatives with equal votes need a
-// re-vote; it returns false while one is due.
+// seatWinners adds the winners (in) to c.seated in order of votes, and skips anyone barred (see isBarred). Close relatives with equal
+// votes need a re-vote, whose sheet it consumes. It returns false if that sheet is missing or invalid.
 func (c *seating) seatWinners(o Office, in []Votes) bool {
 	in = slices.Clone(in)
 	sortByVotes(in)
@@ -191,8 +191,8 @@ func (c *seating) familyOfFirst(people []Votes) []Votes {
 	return family
 }
 
-// seatCertain seats those of the winners in whom no re-vote can affect: they are not barred, and have no close relative among
-// passed, the people with enough votes.
+// seatCertain adds to c.seated those winners (in) whose seat no re-vote can affect: they are not barred, and have no close relative
+// among passed, the people with enough votes.
 func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	for _, v := range in {
 		related := func(w Votes) bool { return c.e.areRelatives(v.Name, w.Name) }

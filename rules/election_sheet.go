@@ -49,6 +49,7 @@ func (f *faults) add(code string, o Office, name, format string, args ...any) {
 	*f = append(*f, Fault{Code: code, Office: o, Name: name, Text: fmt.Sprintf(format, args...)})
 }
 
+// toFault converts err to a Fault with the same code and text. An error that is not an *Error gets CodeElection.
 func toFault(err error) Fault {
 	if own, ok := errors.AsType[*Error](err); ok {
 		return Fault{Code: own.Code, Text: own.Text}
@@ -69,7 +70,7 @@ func (f faults) firstError() error {
 // maxCount is more than any community has voters. Below it no sum or product of counts overflows.
 const maxCount = 1_000_000_000
 
-// Check validates a count sheet against this ballot. It returns impossible numbers and those that void the vote.
+// Check validates a count sheet against this ballot, and returns a Fault for each number that is impossible or voids the vote.
 func (e Election) Check(s CountSheet) []Fault {
 	if r, ok := e.asRecall(); ok {
 		return r.checkSheet(s)

@@ -94,7 +94,7 @@ func (r ElectionResult) describeEarlierWinners() string {
 	return "已经当选的" + joinNames(elected) + "不受影响。"
 }
 
-// describeActingChair says who leads a committee without a chair (四川 art. 36).
+// describeActingChair says in Chinese who leads a committee without a chair (四川 art. 36). It returns "" if a chair is seated.
 func (r ElectionResult) describeActingChair() string {
 	has := func(o Office) bool {
 		return slices.ContainsFunc(r.Seated, func(s Seated) bool { return s.Office == o })

@@ -16,7 +16,7 @@ func Spread(ranked []Scored, budget, pass int64) []int64 {
 	return sums
 }
 
-// Reaches reports whether the exact total is at least the given points.
+// Reaches reports whether s's unrounded total score is at least points, given in whole points.
 func (s Scored) Reaches(points int64) bool {
 	total, ok := new(big.Rat).SetString(s.Total)
 	return ok && total.Cmp(big.NewRat(points, 1)) >= 0

@@ -40,7 +40,7 @@ func Keywords(title string) []string {
 	return out
 }
 
-// splitTitle splits a title into the things that it names, and drops explanations in brackets.
+// splitTitle drops a title's text in brackets, and splits the rest at punctuation, spaces, 以及 and 或者 into lower-case pieces.
 func splitTitle(title string) []string {
 	var b strings.Builder
 	depth := 0

@@ -55,8 +55,7 @@ func LoadList(id string) (List, error) {
 	return l, l.Validate()
 }
 
-// Validate refuses a list without id or version, and items without number, title,
-// known kind or with a number given twice.
+// Validate refuses a list without id or version, a repeated item number, and an item that lacks a number, a title or a known kind.
 func (l List) Validate() error {
 	if l.ID == "" || l.Version == "" {
 		return newError(CodeListInvalid, "清单缺少编号或版本")

@@ -46,7 +46,7 @@ func Lookup(items []Item, text string) []Hit {
 	return slices.Concat(hits, found, near)
 }
 
-// containsAllTerms reports whether every term occurs in one of the item's fields.
+// containsAllTerms reports whether each term is in the item's number, title, department, part, basis or keywords; false without terms.
 func containsAllTerms(item Item, terms []string) bool {
 	fields := append([]string{item.No, item.Title, item.Department, item.Part, item.Basis}, item.Keywords...)
 	text := strings.Join(splitIntoRuns(strings.Join(fields, " ")), " ")
@@ -89,7 +89,7 @@ func isDistinctive(phrase string) bool {
 		slices.ContainsFunc(synonyms, func(group []string) bool { return slices.Contains(group, phrase) })
 }
 
-// withoutNegated cuts each run at its first negation.
+// withoutNegated returns a copy of parts, the runs of a text, each without its first negation (不含) and everything after it.
 func withoutNegated(parts []string) []string {
 	out := slices.Clone(parts)
 	for i := range out {
@@ -159,7 +159,7 @@ func sharedPhrases(own, given []string) []string {
 	return out
 }
 
-// withPhrase adds a phrase unless one of the list contains it, and removes those that it contains.
+// addMaximalPhrase appends phrase to list and deletes the entries that phrase contains. If an entry contains phrase, it does nothing.
 func withPhrase(list []string, phrase string) []string {
 	if slices.ContainsFunc(list, func(p string) bool { return strings.Contains(p, phrase) }) {
 		return list

@@ -27,8 +27,7 @@ const (
 	Default     Confidence = "D" // a product default, not a legal rule
 )
 
-// NeedsConfirmation reports whether an administrator must confirm the figure locally
-// before it is relied on.
+// NeedsConfirmation reports whether an administrator must confirm a figure with this tag locally: it is FromMemory or Default.
 func (c Confidence) NeedsConfirmation() bool { return c == FromMemory || c == Default }
 
 // Source says where a figure comes from.
@@ -205,6 +204,7 @@ func decodeStrict(raw []byte, into any) error {
 
 const maxFigureValue = 36_500
 
+// validate refuses a figure without title or source, with an unknown tag or unit, or with choices or a value that do not fit its unit.
 func (f Figure) validate() error {
 	if f.Title == "" || f.Source.Article == "" || f.Source.Text == "" {
 		return newError(CodePackInvalid, "数值 %q 缺少名称或来源", f.Key)
@@ -218,8 +218,8 @@ func (f Figure) validate() error {
 	return f.checkValue(f.Value)
 }
 
-// unitRange returns the smallest and largest value of the figure's unit; known is false for an unknown unit. A period may be 0 (no
-// period) only if Least is 0.
+// unitRange returns the smallest and largest value of the figure's unit; known is false for an unknown unit. For a unit of time the
+// smallest is 1, or 0 (meaning no period) if f.Least is 0.
 func (f Figure) unitRange() (low, high int64, known bool) {
 	high = maxFigureValue
 	switch f.Unit {
@@ -244,7 +244,7 @@ func (f Figure) unitRange() (low, high int64, known bool) {
 	return low, high, true
 }
 
-// checkValue refuses a value that the unit cannot have.
+// checkValue refuses a value outside f.unitRange, and an unknown unit. It does not enforce the local bounds f.Least and f.Most.
 func (f Figure) checkValue(value int64) error {
 	low, high, known := f.unitRange()
 	if !known {
@@ -256,7 +256,7 @@ func (f Figure) checkValue(value int64) error {
 	return nil
 }
 
-// mergeOnto returns p with the figures of its base added. It refuses to redefine a figure that the law fixes.
+// mergeOnto returns p with the figures of base that p does not redefine. It refuses if p redefines a figure that the law fixes.
 func (p Pack) mergeOnto(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {
@@ -287,7 +287,7 @@ type Change struct {
 	At     time.Time
 }
 
-// Values returns the figures by key, in the form stored with a case.
+// Values returns the value of each figure by its key. A case stores this map.
 func (p Pack) Values() map[string]int64 {
 	values := make(map[string]int64, len(p.Figures))
 	for key, f := range p.Figures {
@@ -308,9 +308,8 @@ func (p Pack) WithValues(values map[string]int64) Pack {
 	return p
 }
 
-// Override returns a copy of p with one configurable figure changed and the record
-// of the change appended. It refuses a figure fixed by law (CodeFigureFixed), an
-// unknown one, a value its unit cannot have, and a change without author or reason.
+// Override returns a copy of p with one figure changed and the change appended to Overrides. It refuses a figure fixed by law
+// (CodeFigureFixed), an unknown figure, a value that checkValue refuses, and a change without author or reason.
 func (p Pack) Override(c Change) (Pack, error) {
 	f, err := p.Figure(c.Key)
 	if err != nil {
@@ -333,8 +332,7 @@ func (p Pack) Override(c Change) (Pack, error) {
 	return p, nil
 }
 
-// Unconfirmed returns the figures that an administrator must confirm locally, in
-// order of their keys.
+// Unconfirmed returns the figures that an administrator must confirm locally, in order of their keys.
 func (p Pack) Unconfirmed() []Figure {
 	var out []Figure
 	for _, key := range slices.Sorted(maps.Keys(p.Figures)) {

@@ -31,7 +31,7 @@ func DistrictPacks() []string {
 		"general"}
 }
 
-// Inherited returns a pack as it applies in the district before its own settings.
+// Inherited returns the embedded pack id with the rules of d's province and the purchase limits of d's level, but without d.Settings.
 func (d District) Inherited(id string) (Pack, error) {
 	p, err := Load(id)
 	if err != nil {
@@ -124,8 +124,8 @@ func prefixSpaceIfDigit(text string) string {
 	return text
 }
 
-// boundSource cites the law that sets a figure's lower or upper bound: the province's if it differs from the national one. It is empty for a
-// bound that only keeps a procedure workable.
+// boundSource cites, in brackets, the law that sets f's upper bound, or its lower bound if lower is set: the province's law if the bound
+// differs from the national one. s supplies the pack and the key. The result is empty if no law sets the bound.
 func (d District) boundSource(f Figure, s Setting, lower bool) string {
 	pack, _ := Load(s.Pack) // f is from this pack
 	national := pack.Figures[s.Key]

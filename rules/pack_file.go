@@ -31,9 +31,9 @@ func (d District) File() ([]byte, error) {
 	return append(raw, '\n'), err
 }
 
-// Import returns the choices that result from a file. A file written by File replaces d. A pack file changes only the figures that it
-// contains: a value that differs from the embedded pack's becomes a setting whose document is still to be entered, and the others follow
-// the nation and the province again. Import refuses a file for another version of a pack; the result must still pass Check.
+// Import returns d as changed by the JSON file raw. A file written by District.File replaces d. A pack file changes only its own figures:
+// a value that differs from the embedded pack's becomes a setting whose document is still to be entered; an equal value removes a setting
+// that differs. Import refuses a file for another version of a pack; the result must still pass Check.
 func (d District) Import(raw []byte) (District, error) {
 	raw = bytes.TrimPrefix(raw, []byte("\ufeff"))
 	var head struct{ Format, ID string }

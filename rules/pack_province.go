@@ -64,7 +64,7 @@ func (p Pack) Limits() Limits {
 	return Limits{Kind: Services, Limit: limit.Value, Tender: p.Figures[TenderThreshold].Value, Source: limit.Source}
 }
 
-// applyProvince sets p's figures, in place, to the rules of the province name and its newest purchase limits for a budget level.
+// applyProvince overwrites p's figures, in place, with the named province's rules and its newest purchase limits for a budget level.
 // It returns p with their sources in Local. An empty or unknown name applies only the national purchase limits.
 func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	layers, err := provinceLayers()

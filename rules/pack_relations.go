@@ -49,7 +49,7 @@ var figureTotals = map[string][]figureTotal{
 	"grant": {{[]string{"first_share", "second_share"}, false}, {[]string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"}, true}},
 }
 
-// Range returns the range of a figure, narrowed by its relations to the figures that the law fixes.
+// Range returns the bounds within which a district may set figure key: Figure.Range, narrowed by figureOrders with figures fixed by law.
 func (p Pack) Range(key string) (least, most int64) {
 	least, most = p.Figures[key].Range()
 	for _, o := range figureOrders[p.ID] {

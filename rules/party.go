@@ -80,6 +80,7 @@ var (
 	branchMajority         = threshold{"branch2018.decision", lawBranch, MoreThanHalf}
 )
 
+// validate refuses a number of members or seats that is out of range, and an unknown majority base.
 func (e PartyElection) validate() error {
 	if e.Due < 0 || e.Due > maxCount || e.Seats < 1 || e.Seats > maxCount {
 		return newError(CodeElection, "应到会 %d 人、应选 %d 人无效", e.Due, e.Seats)
@@ -90,7 +91,7 @@ func (e PartyElection) validate() error {
 	return nil
 }
 
-// PartyCandidates returns the least number of candidates for a number of seats: a fifth more (差额不少于应选人数的 20%).
+// PartyCandidates returns the fewest candidates allowed: seats plus a fifth, rounded up (差额不少于应选人数的 20%); Unreachable if seats < 1.
 func PartyCandidates(seats int64) int64 {
 	more := AtLeast1of5.Least(seats)
 	if more == Unreachable {

@@ -83,22 +83,22 @@ type PurchaseRule struct {
 	// A consortium whose small firms hold ConsortiumShare percent has a deduction between these. Figures stored without them leave all three 0.
 	ConsortiumShare, ConsortiumLeast, ConsortiumMost int64
 
-	LowAverage, LowNext, LowCeiling, LowRaisedMost int64 // percent
+	LowAverage, LowNext, LowCeiling, LowRaisedMost int64 // the default LowRates, and the most to which they may be raised, in percent
 
-	Committee, CommitteeLarge, Group, GroupTender int64 // people
-	CommitteeLargeFrom                            int64 // fen
+	Committee, CommitteeLarge, Group, GroupTender int64 // minimum numbers of evaluators: see CommitteeSize
+	CommitteeLargeFrom                            int64 // the budget in fen from which a tender needs CommitteeLarge evaluators
 
-	Suppliers, SuppliersTalks int64
+	Suppliers, SuppliersTalks int64 // minimum numbers of qualified suppliers: in general, and for Talks
 
 	BidBond, PerformanceBond, Supplement int64 // percent at most
 	Term, TermLong                       int64 // months at most
 
-	ReserveAllTo               int64 // fen
-	ReserveShare, ReserveSmall int64 // percent
+	ReserveAllTo               int64 // the budget in fen up to which a whole purchase is reserved for small and medium firms
+	ReserveShare, ReserveSmall int64 // the percent of a larger budget that is reserved, and the percent of that for small and micro firms
 }
 
-// NewPurchaseRule builds the rule from the figures of the pack purchase, as returned by Pack.Values or stored with a case. It refuses a figure that
-// is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
+// NewPurchaseRule builds the rule from the figures of the pack "purchase", as returned by Pack.Values or stored with a case. It refuses a
+// missing figure (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue), but missing consortium figures count as 0.
 func NewPurchaseRule(figures map[string]int64) (PurchaseRule, error) {
 	f := figureReader{figures: figures}
 	r := PurchaseRule{

@@ -155,7 +155,7 @@ type Reserve struct {
 	Small int64 `json:"small"` // of it for small and micro firms
 }
 
-// Reserve returns what must be set aside for small and medium firms when the service suits them. Below the purchase limit that is nothing.
+// Reserve returns the part of budget (fen) to set aside for small and medium firms if the service suits them; nothing below l.Limit.
 func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	switch {
 	case budget < l.Limit*100:

@@ -43,8 +43,8 @@ func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	return r.Group, lawOtherways + "第七条"
 }
 
-// CheckCommittee returns the faults of c's members: too few, an even number, under two thirds experts, a blank or repeated name,
-// or a conflict of interest. A member has one who helped to plan the purchase, or whose Ties equal or resemble a supplier's name.
+// CheckCommittee returns the faults of c's members: too few, an even number, under two thirds experts, a blank or repeated name, or a
+// conflict of interest. A conflict exists if a member helped to plan the purchase, or has Ties that equal or resemble a supplier's name.
 func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	var f faults
 	least, article := r.CommitteeSize(c)

@@ -12,7 +12,7 @@ func (r PurchaseRule) CheckPerformanceBond(bond, price int64) error {
 	return checkBond(r.PerformanceBond, bond, price, "履约保证金", "合同金额", lawProcureRule+"第四十八条")
 }
 
-// checkBond refuses a deposit that is negative or above most percent of whole. name and of are the Chinese names of both amounts.
+// checkBond refuses a bond that is negative or above most percent of whole. "name" and "of" label bond and whole in the message.
 func checkBond(most, bond, whole int64, name, of, article string) error {
 	if err := CheckMoney(of, whole); err != nil {
 		return err
@@ -23,8 +23,8 @@ func checkBond(most, bond, whole int64, name, of, article string) error {
 	return nil
 }
 
-// CheckSupplement refuses a supplementary contract (补充合同) if its amount, more, and that of the earlier supplements together exceed
-// 10 % of the original contract's price. All amounts are in fen.
+// CheckSupplement refuses a supplementary contract (补充合同) if more, its amount, plus earlier, the sum of earlier supplements, exceeds
+// r.Supplement percent (nationally 10) of price, the original contract's price. It also refuses invalid amounts. All are in fen.
 func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 	if err := CheckMoney("原合同金额", price); err != nil {
 		return err

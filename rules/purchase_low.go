@@ -39,9 +39,9 @@ type LowOffer struct {
 	Text    string `json:"text"`            // what it asks of the bidder, in Chinese
 }
 
-// Review returns the abnormally low offers, which must be explained before scoring: those below (低于) one of l's thresholds,
-// compared without any deduction, and those for which doubts holds, by bidder, the committee's own reason. ceiling is the highest
-// valid price, or the budget, in fen. Review refuses invalid offers, one above the ceiling, and a doubt about an unknown bidder.
+// Review returns the abnormally low offers, which must be explained before scoring: those below (低于) one of l's thresholds before any
+// deduction, and those that the committee doubts. doubts maps a bidder to the committee's reason. ceiling is the highest valid price,
+// or the budget, in fen. Review refuses invalid offers, an offer above the ceiling, and a doubt about an unknown bidder.
 func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string) ([]LowOffer, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err

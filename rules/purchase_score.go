@@ -30,9 +30,9 @@ type Scored struct {
 	TotalShown string `json:"total_shown"`
 }
 
-// Rank scores the offers and puts them in order: the highest total first, of equal totals the lower offer, and equal ranks where both are
-// equal (令87 art. 57). other are the non-price points, as returned by Average. The lowest evaluated price has full marks; no offer is left
-// out to find it.
+// Rank scores the offers and sorts them by descending total, then by ascending price; offers equal in both share a rank (令87 art. 57).
+// other holds each bidder's non-price points, as returned by Average. The lowest price after deductions gets full marks for price; no
+// offer is left out to find it. Rank refuses invalid offers, an invalid price weight or deduction, and missing or impossible points.
 func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err

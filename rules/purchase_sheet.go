@@ -159,7 +159,7 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	}
 }
 
-// checkObjectiveMarks adds a fault to f, citing the article again, where a bidder's marks for an objective criterion differ.
+// checkObjectiveMarks adds a fault to f where experts gave a bidder different marks for an objective criterion. again is the law to cite.
 func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again string) {
 	for i, c := range s.Criteria {
 		given := map[string]int64{}

@@ -37,9 +37,8 @@ const Unreachable = math.MaxInt64
 // Valid reports whether r is a share: a denominator above 0, a numerator not below 0.
 func (r Ratio) Valid() bool { return r.Den > 0 && r.Num >= 0 }
 
-// OK reports whether part of whole reaches the ratio, exactly, by comparing
-// part×Den with whole×Num in 128 bits. It is false for an empty whole (nothing can
-// be decided by nobody), for negative numbers and for an invalid ratio.
+// OK reports whether part/whole reaches the ratio, or exceeds it if r.Strict, by comparing part×Den with whole×Num in 128 bits. It is
+// false if whole is 0 (a vote of nobody decides nothing), for negative numbers and for an invalid ratio.
 func (r Ratio) OK(part, whole int64) bool {
 	if !r.Valid() || part < 0 || whole <= 0 {
 		return false
@@ -79,9 +78,8 @@ func (r Ratio) String() string {
 	return fmt.Sprintf("%d/%d 以上", r.Num, r.Den)
 }
 
-// PercentFloor returns part of whole as a percentage with two digits, rounded down:
-// 66.66%. It is for display beside the exact fraction only; no decision may depend on
-// it. It returns a dash when there is no share to show.
+// PercentFloor formats part/whole as a percentage with two decimals, rounded down: 66.66%. It returns a dash if part is negative or whole
+// is not positive. It is only for display beside the exact fraction; no decision may depend on it.
 func PercentFloor(part, whole int64) string {
 	if part < 0 || whole <= 0 {
 		return "—"

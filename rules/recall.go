@@ -33,7 +33,7 @@ func (e Election) asRecall() (r Recall, ok bool) {
 	return Recall{Mode: e.Mode, Voters: e.Voters, Rule: e.Rule, Members: e.Contests[0].Candidates}, true
 }
 
-// checkSheet returns the impossible numbers on a count sheet, and those that void the vote.
+// checkSheet returns the faults of a recall's count sheet: impossible or voiding numbers, wrong names, or no mode or members in r.
 func (r Recall) checkSheet(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
 		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}

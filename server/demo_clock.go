@@ -15,7 +15,7 @@ func (s *Server) getClock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockV
 	return s.clockView(ctx, s.Clock.Mapping())
 }
 
-// clockView returns the current case time and, in a demo, the next due time.
+// clockView returns the current case time, converted from engine time by k. In a demo it adds the next due time and the case due first.
 func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[ClockView], error) {
 	view := ClockView{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1), Virtual: s.DemoClock != nil}
 	if !view.Virtual {
@@ -38,8 +38,7 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 	return rest.Answer(view), nil
 }
 
-// longestJump limits a jump, so that a typing error cannot run the demo to its
-// end.
+// longestJump limits a jump, so that a typing error cannot run the demo to its end.
 const longestJump = 400 * 24 * time.Hour
 
 // jumpClock advances the demo's clock, by at most longestJump, to a given time or to the next due time, and notifies the live

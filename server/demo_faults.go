@@ -22,6 +22,7 @@ type Fault struct {
 	Case  string `json:"case,omitempty"` // the number of the affected case; empty if the whole program is affected
 }
 
+// listFaults returns the simulated failures that are active in the demo. In production it returns not found.
 func (s *Server) listFaults(context.Context, *rest.None) (*rest.Reply[[]Fault], error) {
 	if s.DemoFaults == nil {
 		return nil, procedure.ErrNotFound

@@ -63,8 +63,8 @@ var pinnedNames = map[string]string{
 	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer",
 }
 
-// schemaName returns the OpenAPI name of a type. Its package's prefix separates types of the same name: record.Stage is Stage,
-// procedure.Stage is ProcedureStage.
+// schemaName returns the OpenAPI name of a type: its Go name after the prefix that prefixes has for its package (procedure.Stage is
+// ProcedureStage), unless pinnedNames replaces that name. hint names an anonymous type.
 func schemaName(prefixes map[string]string, t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	for t.Kind() == reflect.Pointer {

@@ -20,8 +20,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// guard returns the middleware of route r. It runs admit, responds with its error or calls the handler with the caller and the
-// idempotency key in the context, and writes a 403 response to the audit log.
+// guard returns the middleware of route r. It runs admit, and either responds with admit's error or calls the handler with the caller and
+// the idempotency key in the context. It audits any 403 response, and deletes the request's upload after the handler.
 func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		g := humagin.Unwrap(hc)

@@ -70,8 +70,8 @@ func (s *Server) findPageHandler(r *http.Request) (handler http.Handler) {
 	return handler
 }
 
-// withTimeout applies a timeout to every request except the live stream, which also does not count as session
-// activity. Exports and uploads get a longer one, because they last as long as the client's connection needs.
+// withTimeout is middleware that gives each request but the live stream a timeout; exports, documents and uploads get a longer one. It
+// also marks the live stream, and a GET with the header auth.Unattended, as not counting as session activity.
 func withTimeout(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == urlpath.API+streamRoute {
@@ -95,7 +95,7 @@ func withTimeout(next http.Handler) http.Handler {
 	})
 }
 
-// withObservation is middleware that sets the response headers, recovers from panics and logs the request.
+// withObservation is middleware that sets the security and request-id headers, recovers panics, and logs, measures and traces a request.
 func (s *Server) withObservation(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()

@@ -77,8 +77,8 @@ func (s *Server) finishObservation(ctx context.Context, c *recordingWriter, r *h
 // caseNumber matches the case number at the start of the id of a task, a copy or a notice.
 var caseNumber = regexp.MustCompile(`^([A-Z0-9]{1,12}-[A-Z0-9]{1,12}-[0-9]{4}-[0-9]{3,9})(?:\.|$)`)
 
-// noteRoute records a request's route and the case in its path. A value that does not look like a case number is
-// arbitrary user input, and is not logged.
+// noteRoute stores a request's route, and the case number in its path, in the request's observation for the access log. A path value
+// that does not look like a case number is arbitrary user input, and is not logged.
 func noteRoute(g *gin.Context, r rest.Route) {
 	k := telemetry.ObservationOf(g.Request.Context())
 	k.Route = r.Path

@@ -47,8 +47,7 @@ type StreamClock struct {
 	Speed int64     `json:"speed"`
 }
 
-// StreamIncidents is the server-sent event for a change of the incident list (运行监控), sent to those who may read
-// it.
+// StreamIncidents is the server-sent event for a change of the incident list (运行监控), sent to those who may read it.
 type StreamIncidents struct {
 	ID int64 `json:"id"`
 }
@@ -117,8 +116,8 @@ type liveStream struct {
 	countsStale bool
 }
 
-// run replays up to maxReplayed changes after the ID from, unless it is negative; at that limit or after a restore it first sends
-// "resync". It then sends updates, counters and heartbeats until the subscription, the session or ctx ends.
+// run serves one stream. Unless from is negative, it first replays up to maxReplayed changes after that id, preceded by a "resync" event
+// at that limit or after a database restore. It then sends updates, counters and heartbeats until sub, the session or ctx ends.
 func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
 	if err := l.out.writeComment("ok"); err != nil {
 		return err
@@ -176,8 +175,8 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 	}
 }
 
-// sendChanges sends one event for each changed case that the session may see, and one if the incident list changed and it may
-// read that. audience says who may see any of the cases, which saves the query for other sessions; nil means unknown.
+// sendChanges sends an event for each changed case that the user may see, and one for a changed incident list if the user may read it. A
+// sent case marks the counters as stale. audience (nil if unknown) is who may see any of the cases; for others the query is skipped.
 func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
@@ -217,8 +216,8 @@ func (l *liveStream) sendCounts(ctx context.Context) error {
 	return l.out.writeEvent(0, "counts", counts)
 }
 
-// splitIncidents removes the incident list's changes, which belong to no case, and returns the id of the last of
-// them, or 0.
+// splitIncidents returns the changes without those of the incident list, which belong to no case. incidents is the highest id among the
+// changes left out, or 0 if there are none.
 func splitIncidents(changes []record.Change) (rest []record.Change, incidents int64) {
 	for _, c := range changes {
 		if c.Type == ops.ChangeType {

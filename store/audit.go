@@ -115,6 +115,7 @@ func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	return appendAuditEntry(tx, d)
 }
 
+// appendAuditEntry locks the audit log and appends d to its hash chain. Unlike Audit, it takes the actor, time and area from d.
 func appendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 	changes, err := db.Encode(append([]record.AuditChange{}, d.Changes...))
 	if err != nil {
@@ -164,8 +165,8 @@ func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
 	return row.Path, err
 }
 
-// ClearOldAuditEntries deletes the whole months of the audit log that are older than Options.KeepAudit, and audits the deletion. The
-// remaining entries verify from the hash of the last deleted one.
+// ClearOldAuditEntries deletes the whole months of the audit log that precede its newest entry by more than Options.KeepAudit (0 keeps
+// all), and audits the deletion. The remaining entries verify from the hash of the last deleted one.
 func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if s.keepAudit == 0 {
 		return nil

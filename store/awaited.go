@@ -117,8 +117,8 @@ func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, erro
 	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
 }
 
-// addIfLate appends item if it is late at l.by. It sets item.Superior from the responsible post, the seat that the stage
-// escalates to, and filer, the unit that filed the case.
+// addIfLate appends item if it is late at l.by, and sets its Superior. The superior follows from post, which is responsible for
+// the item, from escalateTo, the seat that the stage escalates to, and from filer, the unit that filed the case.
 func (l *itemList) addIfLate(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
 	if item.Late(l.by) {
 		item.Superior = l.posts.Superior(post, escalateTo, filer)
@@ -126,7 +126,7 @@ func (l *itemList) addIfLate(item awaited.Item, post procedure.Holder, escalateT
 	}
 }
 
-// addWithFollower appends an item without a task if it is late, held by the post that awaited.Posts.Follower picks for c and duty.
+// addWithFollower appends a late item that has no task. Its holder becomes the post that follows c up: see awaited.Posts.Follower.
 func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
 	l.addIfLate(item, item.Holder, procedure.Seat{}, c.Unit)
@@ -159,7 +159,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 	return required, nil
 }
 
-// addTask appends the item of a task if it is late, with the superior that the task's stage names.
+// addTask appends item, which stands for the task t, if it is late, and sets its Superior and EndsBySilence from t's stage.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
 	l.addIfLate(item, t.Post(), t.stage.EscalateTo, t.filer)
@@ -195,7 +195,7 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 	return nil
 }
 
-// addWaits adds the open waits that are past their expected day, except those marked Outside.
+// addWaits adds the open waits that are past their expected day, except those marked Outside, such as waits for time to pass.
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
 	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait], `SELECT waits.body, cases.body FROM waits
@@ -330,7 +330,7 @@ func (r *Reader) readHeldPosts(ctx context.Context, day string) (awaited.Posts, 
 	return awaited.NewPosts(units, held), err
 }
 
-// Superiors returns, by task id, the post to which each open task of a case can be reported on a civil day. See awaited.Posts.Superior.
+// Superiors returns, by task id, the post to which each unfinished task is escalated, given the posts that are held on day.
 func (r *Reader) Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error) {
 	posts, err := r.readHeldPosts(ctx, day)
 	if err != nil {

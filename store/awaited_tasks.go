@@ -11,7 +11,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// FillExpected sets Optional and Expected on the unfinished tasks of a list.
+// FillExpected sets Optional on the unfinished tasks, and Expected on those of them that are required, not paused and have no deadline.
 func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	e := r.newExpectations()
 	if err := e.readCasesOf(ctx, tasks); err != nil {
@@ -161,7 +161,7 @@ func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) err
 // casesPerQuery bounds the parameters of one statement.
 const casesPerQuery = 500
 
-// readCases caches in e.open the open tasks and waits of some cases, and their ended tasks of some stages.
+// readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips cases already cached.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
 	wanted := where(stillOpen)
 	if len(stages) > 0 {

@@ -60,7 +60,7 @@ func (s *Store) AddReleasedYears(ctx context.Context) error {
 	return err
 }
 
-// saveCalendar applies change to the current calendar, stores and audits the result if it differs, and returns it. what is the year.
+// saveCalendar returns change(current calendar), and stores and audits it if it differs. what is the year for the audit entry, or "".
 func (s *Store) saveCalendar(ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error)) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {

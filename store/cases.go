@@ -102,7 +102,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	return desk, nil
 }
 
-// decodeCases decodes rows for display: with the names of procedures and units, and without optional tasks.
+// decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out of the summaries.
 func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
 	units := db.Map(rows, func(row caseRow) string { return row.Unit })
 	names, err := UnitsByCode(r.db.Read(ctx), units)
@@ -135,7 +135,7 @@ func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Dea
 	return readCaseBodies[record.Deadline](r.db.Read(ctx), deadlinesTable, number)
 }
 
-// ClockDeadlines is CaseDeadlines for the one clock of a name. It returns none if the case has no such clock.
+// ClockDeadlines returns the case's clock with the name clock as a list of one, or an empty list if the case has no such clock.
 func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
 	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
 }

@@ -59,7 +59,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	return db.ErrorOf(db.Once(tx, "path", "case_number").CreateInBatches(rows, 500), "write the places of cases")
 }
 
-// recomputeAreas rewrites the areaRows of all cases that some new or moved units have ever held.
+// recomputeAreas rewrites the areaRows of every case that one of the units has ever held. Call it when units are created or moved.
 func recomputeAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil

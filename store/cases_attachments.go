@@ -29,7 +29,7 @@ type attachmentRow struct {
 
 func (attachmentRow) TableName() string { return "attachments" }
 
-// SaveAttachment stores the metadata of an uploaded file, under a new id unless it has one. It belongs to no case until a command uses it.
+// SaveAttachment stores an upload's metadata, under a new id if a.ID is empty. It ignores a.Case, a.Field and a.Ballot: see Attach.
 func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 	if err := db.CheckText(a.ID, a.Name, a.Type, a.ByName); err != nil {
 		return err
@@ -49,7 +49,7 @@ func (r attachmentRow) attachment() record.Attachment {
 	}
 }
 
-// Attach makes files part of a case. A file of another case is refused: it would open that file to strangers.
+// Attach links the uploaded files ids to a case. It refuses an unknown file, and one of another case, which strangers could then read.
 func Attach(tx *gorm.DB, number string, ids []string) error {
 	for _, id := range ids {
 		result := tx.Model(&attachmentRow{}).Where("id = ? AND case_number IN ?", id, []string{"", number}).

@@ -68,6 +68,7 @@ func (d countDeltas) write(c *db.Script) error {
 	return db.Wrap(err, "update the desk's counts")
 }
 
+// recomputeDeskCounts fills desk_counts, which the caller must have emptied, from the answered tasks and unread copies.
 func recomputeDeskCounts(tx *gorm.DB) error {
 	result := tx.Exec(`INSERT INTO desk_counts
 		SELECT '', '', '', actor_user, actor_for, kind, count(*) FROM tasks JOIN cases ON number = case_number

@@ -90,7 +90,7 @@ func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, erro
 	return db.Get(r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft", db.NotFound(CodeDraft, "草稿不存在"), r.vault.decryptDraft)
 }
 
-// KeepOpinion saves the text of a refused action as a draft, replacing the task's earlier one.
+// KeepOpinion saves the opinion of the refused command c as its user's draft, replacing an earlier such draft for the same task.
 func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	all := record.Scope{{Everything: true}}
 	kase, err := s.Case(ctx, all, c.Case)

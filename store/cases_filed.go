@@ -14,7 +14,7 @@ import (
 
 // The lists of procedure.Cases: the projection, together with the filings and corrections that it does not have yet.
 
-// Running returns a district's open cases and pending filings of a kind, with the cases that its units filed before joining it.
+// Running returns the open cases and pending filings of a kind in a district, including those filed by a unit before it joined.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
 	return r.listFiled(ctx, []procedure.Kind{kind}, runningInDistrict(district, kind), func(f procedure.Filed) bool { return f.District == district })
 }
@@ -25,8 +25,8 @@ func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure
 	return r.listFiled(ctx, kinds, held, func(f procedure.Filed) bool { return f.Unit == unit })
 }
 
-// Mentioning returns the cases of some kinds that a unit, its present or a former parent or a 区政府办 has filed with the unit's code in the
-// application, oldest first.
+// Mentioning returns the cases of kinds whose filed form contains the code unit, oldest first, and then such pending filings. A case
+// counts only if it was filed by that unit, by its present or a former parent, or by a district government office (区政府办).
 func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	u, err := r.Unit(ctx, unit)
 	if err != nil && procedure.AsError(err) == nil { // an unknown unit has no parent

@@ -57,7 +57,7 @@ const suspendedCase = `cases.body LIKE '%"suspended":{%'`
 
 func suspendedCondition() condition { return where(suspendedCase) }
 
-// inIncident selects the cases that a live incident of one of some kinds affects.
+// inIncident returns the SQL condition that a case is affected by a live incident of one of the kinds.
 func inIncident(kinds []ops.Kind) condition {
 	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
 		WHERE incidents.live AND incidents.kind IN ?)`, kinds)

@@ -32,7 +32,7 @@ func gramLength(first rune) int {
 	return 2
 }
 
-// encodeTerm encodes some characters in three letters or digits each, which no tokenizer or query syntax interprets.
+// encodeTerm encodes each character of gram as three base-36 digits, which no tokenizer or query syntax interprets. Codes may collide.
 func encodeTerm(gram []rune) string {
 	const base = 36 * 36 * 36
 	var text []byte
@@ -56,7 +56,7 @@ func indexTerms(text string) []string {
 	return slices.Collect(maps.Keys(terms))
 }
 
-// queryTerms returns the encoded n-grams to search for words. A word shorter than an n-gram gets prefixMark, the SQL wildcard.
+// queryTerms returns the encoded n-grams of words. A word shorter than an n-gram ends in prefixMark, the engine's prefix-match operator.
 func queryTerms(words []string, prefixMark string) (terms []string) {
 	for word := range strings.FieldsSeq(record.NormalizeForSearch(strings.Join(words, " "))) {
 		letters := []rune(word)
@@ -83,8 +83,8 @@ func (r *Reader) fullTextCandidates(words ...string) condition {
 	return unionAll(casesWhere(where("open = TRUE")), closed)
 }
 
-// searchCandidates returns sets of cases, each a superset of what searchCases finds for some words. Names of units change and are not in
-// the index, so a word that occurs in one gets a set of its own.
+// searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit names change
+// and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases that name such a unit.
 func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition, err error) {
 	var plain []string
 	for _, word := range words {

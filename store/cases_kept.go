@@ -8,8 +8,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// HiddenFromRole returns the role of the holder row that marks a case as hidden from a unit. The row names no unit and no user, so it
-// makes the case visible to nobody.
+// HiddenFromRole returns the pseudo-role "kept_from:<unit>". A case_holders row with this role marks its case as hidden from unit.
+// Such a row names no unit and no user, so it makes the case visible to nobody.
 func HiddenFromRole(unit string) string { return "kept_from:" + unit }
 
 // assignedToExcludedUnit holds if the community of the row «kept», or its successor, has held the case.

@@ -103,7 +103,7 @@ func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func(
 	}
 }
 
-// intersectSmall counts the rows of each set, and returns a query that intersects those with up to most. found says if any exists.
+// intersectSmall returns a query that intersects those sets whose row count does not exceed most. found is false if no set is so small.
 func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found bool, err error) {
 	var small []condition
 	for _, set := range sets {
@@ -120,7 +120,7 @@ func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found
 	return joinSQL(" INTERSECT ", small), len(small) > 0, nil
 }
 
-// joinByLookup makes q read the subquery from in order, and look up for each of its rows those of table where column equals key.
+// joinByLookup makes q join the subquery from to table on table.column = from.key, by one lookup for each row, in the order of from.
 func (r *Reader) joinByLookup(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
 	if r.db.Postgres() { // OFFSET keeps it from joining in another way
 		return q.Table("("+from.sql+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.args...)
@@ -129,7 +129,7 @@ func (r *Reader) joinByLookup(q *gorm.DB, from condition, key, table, column str
 	return q.Table("("+from.sql+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.args...)
 }
 
-// candidateSets returns, for the scope and for each filter that an index serves, a set of cases that contains all that match.
+// candidateSets returns queries for supersets of the cases that s sees and f matches: one for s, and one for each indexed filter.
 func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
 	var sets []condition
 	add := func(c condition) { sets = append(sets, casesWhere(c)) }
@@ -177,7 +177,7 @@ func casesWhere(c condition) condition {
 	return condition{"SELECT number AS case_number FROM cases WHERE " + c.sql, c.args}
 }
 
-// casesOfKinds is the set of the open cases of some procedures, and of their closed ones that meet a condition.
+// casesOfKinds returns a query for the numbers of the cases of kinds that are open or meet closed, a condition for closed cases.
 func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) condition {
 	of := where("kind IN ?", kinds)
 	closed = of.and(closed)

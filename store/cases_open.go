@@ -49,7 +49,7 @@ func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
 	return o, err
 }
 
-// CaseSizes returns the open cases that have at least leastEvents events, with the number of their stored inputs.
+// CaseSizes returns the open cases with at least leastEvents events, each with its last change and its number of rows in case_inputs.
 func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error) {
 	scan := func(rows *sql.Rows) (size record.CaseSize, err error) {
 		var changed int64

@@ -112,7 +112,7 @@ func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
 	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 
-// readCommandForm returns the form that came with an answer. The command of a filing has none.
+// readCommandForm returns the decrypted form fields that were sent with the command id. The result is empty for a filing command.
 func (r *Reader) readCommandForm(tx *gorm.DB, id string) (json.RawMessage, error) {
 	row, err := findCommand(tx, id)
 	if err != nil {

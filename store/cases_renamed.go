@@ -41,14 +41,14 @@ func withUnitName(h procedure.Holder, name string) procedure.Holder {
 	return h
 }
 
-// renameNextHolder puts a unit's present name into Case.NextWho, if that names the holder h.
+// renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if that holder is h.
 func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
 		c.NextWho = withUnitName(h, name).Title() + rest
 	}
 }
 
-// renameHolders puts the present names of their units into the unfinished tasks of a list.
+// showPresentHolderNames sets Holder.UnitName of the unfinished tasks to the unit's present name. It writes nothing to the database.
 func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
 	open := map[string]*record.Task{}
 	for i, t := range tasks {
@@ -70,7 +70,7 @@ func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
 	return nil
 }
 
-// renameNextHolders puts the present names of units into Case.NextWho of some cases.
+// renameNextHolders updates each case's NextWho (who acts next) to the unit's present name. It writes nothing to the database.
 func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) error {
 	var numbers []string
 	waiting := map[string]*record.Case{}

@@ -13,8 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix. The path is compared as a range, which an
-// index serves and which has no wildcards.
+// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range without wildcards.
 func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
@@ -60,7 +59,7 @@ func exists(c condition) condition {
 // stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.
 const stillOpen = "open <> FALSE"
 
-// limitToScope limits a query to the cases a scope sees. The column of the table holds the case number.
+// limitToScope limits a query to the rows whose case s sees. table and column say where the rows hold their case number.
 func limitToScope(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 	c := visibleTo(s, table, column)
 	return q.Where(c.sql, c.args...)
@@ -75,8 +74,8 @@ func visibleTo(s record.Scope, table, column string) condition {
 	return either(list)
 }
 
-// visibleToGrant is the condition that a grant sees a case, whatever its procedure: a unit of its subtrees, one of its posts or one of
-// its users filed the case, or ever held a task or a copy.
+// visibleToGrant returns the SQL condition that g sees everything, or that a unit below g.Paths or one of g.Holders filed the case in
+// table.column, or ever held a task or a copy of it. It ignores g.Kinds and g.KeptFrom, which withGrantLimits adds.
 func visibleToGrant(g record.Grant, table, column string) condition {
 	if g.Everything {
 		return where("1 = 1")
@@ -167,7 +166,7 @@ func visibleCaseSet(s record.Scope) (set condition, limited bool) {
 		condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args}), true
 }
 
-// withGrantLimits adds the limits of a grant to a condition: its procedures, and the complaints that are hidden from it.
+// withGrantLimits narrows c to the cases (in table.column) that are of g.Kinds, if it has any, and that g.KeptFrom does not hide.
 func withGrantLimits(c condition, g record.Grant, table, column string) condition {
 	if len(g.KeptFrom) > 0 {
 		c = c.and(notExcluded(g.KeptFrom, table+"."+column))
@@ -193,7 +192,7 @@ type owner struct {
 	grant record.Grant
 }
 
-// usersInColumn returns for each user of a scope an owner (a row condition with its grant) that requires column to equal the user.
+// usersInColumn returns one owner (a row condition with its grant) for each user of a scope. It matches rows whose column is that user.
 func usersInColumn(s record.Scope, column string) (owners []owner) {
 	for _, g := range s {
 		for _, user := range grantUsers(g) {
@@ -225,8 +224,8 @@ func filersOf(s record.Scope) (owners []owner) {
 	return owners
 }
 
-// holdersOf returns owners that match the tasks or copies held by a scope's posts, or by its users by name. For withoutRole see
-// groupHolders.
+// holdersOf returns owners (row conditions) that match the tasks or copies held by a scope's posts or users. A post whose role
+// satisfies withoutRole also matches what was assigned to its user by name in that unit.
 func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []owner) {
 	for _, g := range s {
 		for _, h := range groupHolders(g.Holders, withoutRole) {
@@ -302,7 +301,7 @@ func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
 	return db.Containing(q, column, record.NormalizeForSearch(text), text)
 }
 
-// Visible returns which of the cases a scope may see, for the change feed.
+// Visible returns the set of those case numbers that s may see. The change feed is filtered by it.
 func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) (map[string]bool, error) {
 	if len(numbers) == 0 {
 		return nil, nil

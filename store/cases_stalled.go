@@ -22,8 +22,8 @@ var (
 	_ ops.Displays       = (*Reader)(nil)
 )
 
-// Circles returns an entry for each pair of stages between which an open case was returned at least least times. It fails if
-// least is below minIndexedReturns. It implements ops.Circles.
+// Circles finds the open cases that were returned from one stage to another `least` or more times, and returns an entry for each such
+// pair of stages. It fails if least is below minIndexedReturns. It implements ops.Circles.
 func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 	scan := func(rows *sql.Rows) ([]ops.Circle, error) {
 		var body, unit, unitName string
@@ -115,8 +115,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		string(kind), first, string(kind), names)
 }
 
-// FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements
-// ops.FailedChildren.
+// FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements ops.FailedChildren.
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", db.ScanBody[record.Task], `SELECT body FROM tasks
 		WHERE open = TRUE AND body LIKE ?`, `%`+procedure.ChildFailedSuffix+`"%`)

@@ -63,8 +63,8 @@ func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	return o, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due 或 opened", f.Sort)
 }
 
-// Tasks lists one inbox, a page at a time: 待办 are the open tasks assigned to the scope, 已办 those that its people answered, 超期 the overdue
-// tasks of all cases that it sees.
+// Tasks returns a page of the tasks in f.Box: the open tasks assigned to the scope (待办), those that its users answered (已办), or
+// those with a red card in all cases that it sees (超期). The empty box has all tasks of the cases that the scope sees.
 func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
 	o, err := taskOrderOf(f)
@@ -243,7 +243,7 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 	return db.Index(rows, func(row caseRow) (string, procedure.Kind) { return row.Number, procedure.Kind(row.Kind) }), nil
 }
 
-// NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time.
+// NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time; false if there is none.
 func (r *Reader) NextDue(ctx context.Context, after time.Time) (time.Time, bool, error) {
 	next := db.Never
 	for table, column := range map[string]string{tasksTable: "due", waitsTable: "until"} {

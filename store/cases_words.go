@@ -31,7 +31,7 @@ type formUnitRow struct {
 
 func (formUnitRow) TableName() string { return formUnitsTable }
 
-// searchWords splits what was typed into a search box at spaces, list punctuation and quotation marks. Punctuation alone is searched as it is.
+// searchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list marks and quotes.
 func searchWords(text string) []string {
 	words := strings.FieldsFunc(text, func(r rune) bool {
 		return unicode.IsSpace(r) || strings.ContainsRune(`,，、;；"“”「」『』`, r)
@@ -131,7 +131,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	return r.indexClosed(tx, numbers)
 }
 
-// saveFormWords writes the rows of case_words and case_form_units. A case of an unknown procedure gets none, because its private fields are unknown too.
+// saveFormWords indexes the words and units in forms for searching. It skips an unknown procedure, whose private fields are unknown too.
 func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil

@@ -78,7 +78,7 @@ func (t *formTerms) add(f searchField, path string, value any) {
 	}
 }
 
-// displayText returns a choice as its title, and a date in both notations.
+// displayText returns the title of the choice value, or a date as both «2026-01-02» and «2026年1月2日», or else value unchanged.
 func (f searchField) displayText(value string) string {
 	for _, choice := range f.OneOf {
 		if choice.Const == any(value) {

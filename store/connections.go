@@ -26,8 +26,8 @@ func (connectionRow) TableName() string { return "connections" }
 // connectionOwner returns the associated data that ties an encrypted endpoint to its connection.
 func connectionOwner(id string) string { return "connection " + id }
 
-// Connections returns the connections to other systems of a district and the streets that joined it, sorted by name; of two with
-// one name, the given unit's comes first. A connection whose endpoint cannot be decrypted is marked Lost.
+// Connections returns the connections to other systems that belong to district or to any unit of the same district, sorted by name. Of
+// two with one name, district's own comes first. A connection whose endpoint cannot be decrypted is marked Lost.
 func (r *Reader) Connections(ctx context.Context, district string) ([]record.Connection, error) {
 	var rows []connectionRow
 	err := r.db.Read(ctx).Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
@@ -52,7 +52,7 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	return all, nil
 }
 
-// SaveConnection stores the next revision of c and audits it; revision 0 creates c. It refuses any other than the stored revision.
+// SaveConnection creates c if c.Revision is 0, or else updates its account, endpoint and Disabled. It audits, and refuses a stale revision.
 func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
 	text, err := db.Encode(c.Endpoint)
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 	})
 }
 
-// DeleteConnection removes a connection with its audit entry. It refuses if c is not the stored revision.
+// DeleteConnection deletes c and writes entry to the audit log. It refuses if c.Revision is not the stored revision.
 func (s *Store) DeleteConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
 	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
 		return tx.Where("id = ? AND revision = ?", c.ID, c.Revision).Delete(&connectionRow{})

@@ -29,7 +29,7 @@ func Sums(ctx context.Context, url string) ([]TableSum, error) { return db.Sums(
 // CheckEmpty returns CodeNotEmpty if the PostgreSQL database at url has data, and so cannot be Copy's target. It writes nothing.
 func CheckEmpty(ctx context.Context, url string) error { return db.CheckEmpty(ctx, url, Schema()) }
 
-// Copy fills an empty PostgreSQL database with all tables of a SQLite database, in one transaction, and compares them.
+// Copy copies all tables of the SQLite database from into the empty PostgreSQL database to, in one transaction, and verifies the copy.
 func Copy(ctx context.Context, from, to string, hooks CopyHooks) error {
 	return db.Copy(ctx, from, to, Schema(), hooks)
 }

@@ -25,7 +25,7 @@ func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]recor
 	return db.Bodies[record.Case](q, "the open cases of "+string(kind))
 }
 
-// Migration returns the latest migration order of a definition, or the zero value.
+// Migration returns the latest order to migrate a kind's running cases to another version of their definition, or the zero value.
 func (r *Reader) Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error) {
 	var rows []definitionMigrationRow
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Find(&rows).Error; err != nil || len(rows) == 0 {
@@ -60,7 +60,7 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	})
 }
 
-// ExtendPrivateFields makes c's key, which it creates if needed, also encrypt the private fields of a version of c's definition.
+// ExtendPrivateFields adds the private fields of a version of c's definition to those that c's key encrypts. It creates a missing key.
 func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version int) error {
 	filing := procedure.Filing{Kind: c.Kind, Version: version, District: c.District}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {

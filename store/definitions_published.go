@@ -85,7 +85,7 @@ func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int
 	return known(), err
 }
 
-// WithDefinitionText returns f with its definition's text, if it has a definition. It fails if that is not the published version.
+// WithDefinitionText returns f with the Text of its definition, if any. It fails unless the published version matches f.Definition.
 func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
 	if f.Definition == "" {
 		return f, nil

@@ -23,7 +23,7 @@ type documentTemplateRow struct {
 
 func (documentTemplateRow) TableName() string { return "document_templates" }
 
-// DocumentTemplates returns all versions of a district's templates, oldest first.
+// DocumentTemplates returns all versions of a district's document templates, without their files, sorted by kind and then by version.
 func (r *Reader) DocumentTemplates(ctx context.Context, district string) (document.Versions, error) {
 	q := r.db.Read(ctx).Omit("content").Where("district = ?", district).Order("kind, version")
 	return db.List(q, "the templates of "+district, func(r documentTemplateRow) (document.TemplateVersion, error) {

@@ -81,7 +81,7 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 	return q
 }
 
-// Feedback lists complaints and suggestions.
+// Feedback returns a page of what feedbackQuery selects, decrypted and newest first; received feedback filtered as waiting is oldest first.
 func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page record.Page[record.Feedback], _ error) {
 	micros, id, _ := strings.Cut(f.After, ".")
 	at, err := strconv.ParseInt(micros, 10, 64)
@@ -171,7 +171,7 @@ func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at ti
 		map[string]any{"state": string(record.FeedbackAnswered), "closed_at": db.Micros(at), "answer": sealed, "answered_by": by})
 }
 
-// WithdrawFeedback closes waiting feedback, and erases its text and whom it is about.
+// WithdrawFeedback closes the feedback id as withdrawn, erases its text and whom it is about, and audits that. It refuses closed feedback.
 func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) error {
 	return s.closeFeedback(ctx, id, "撤回投诉建议", nil,
 		map[string]any{"state": string(record.FeedbackWithdrawn), "closed_at": db.Micros(at), "body": "", "about": "", "about_name": ""})

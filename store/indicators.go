@@ -131,7 +131,7 @@ func (r *Reader) IndicatorItems(
 	return page, err
 }
 
-// describeIndicatorRows returns an item for each row, with its title and a note on why it counts or does not.
+// describeIndicatorRows returns an item for each row, with a title and a note on its outcome. It hides register titles that s may not read.
 func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil

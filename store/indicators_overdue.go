@@ -45,8 +45,8 @@ const (
 	caseOverdue  = "超过全程时限，还没有办完"
 )
 
-// reopenedNote returns SQL that yields a note if residents may answer a task and its case was reopened since, and otherwise "".
-// task is the SQL for the task's JSON body. An answer with this note does not count, whatever it was.
+// reopenedNote returns SQL that yields a note if a task has an answer for residents and a later filing reapplies for its case (重办), and
+// otherwise "". task is the SQL for the task's JSON body. An answer with this note does not count in the numerator.
 func reopenedNote(task string) string {
 	return `CASE WHEN ` + task + ` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
 		THEN '办结后居民要求重办' ELSE '' END`

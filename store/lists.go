@@ -198,8 +198,8 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	return v, err
 }
 
-// computeListItems returns the items of the last of some versions: those of the last import, with the changes published after it. It also
-// applies the changes published between the import's base and the import, which the importing user had not seen.
+// computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later changes to the last
+// import. It also applies the changes published between the import's base and the import, which the importing user had not seen.
 func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
@@ -225,7 +225,7 @@ func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error)
 	return items, nil
 }
 
-// applyChange applies a published change. A change to an item that is not on the list adds it, though cases publish no such change.
+// applyChange removes or replaces in place the item with c's number, and returns the list. An item that is new to the list is appended.
 func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure.ListItem {
 	i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == c.Item.No })
 	switch {

@@ -11,12 +11,13 @@ import (
 	"gongzhi/store/db"
 )
 
-// ImportList stores a version with all its items, such as a district's first list.
+// ImportList stores the list version v, such as a district's first, with its items and a public notice. It refuses an existing version.
 func (s *Store) ImportList(ctx context.Context, v record.ListVersion) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return importList(tx, v) })
 }
 
-// ImportNextList stores an imported list as the next version. It returns CodeListMoved if the list in force is no longer v.Base (empty for none).
+// ImportNextList is ImportList that also gives v the next version of the year of v.Published, audits the import and returns v. It returns
+// CodeListMoved if the list in force is no longer v.Base (empty for none), or belongs to a later year.
 func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		year := calendar.DateOf(v.Published).Year

@@ -49,8 +49,8 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 	WHERE NOT EXISTS (SELECT 1 FROM list_versions AS later
 		WHERE later.district = own.district AND (later.year, later.n) > (own.year, own.n))))`
 
-// readableNotices selects the notices that a scope may read today. Most are public. If a district's definition takes objections
-// or has private fields, its notices name people and benefits: after the display, only those who see the case may read them.
+// readableNotices selects the notices that a scope may read today. Most are public. A definition's notice that takes objections or whose
+// case has private fields names people: after its periods, or if it takes objections and the case has closed, the scope must see the case.
 func readableNotices(s record.Scope, today string) condition {
 	return either([]condition{
 		where("until_day = '' AND objections_day = ''"),
@@ -127,7 +127,7 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 	return r.decodeNotices(ctx, rows)
 }
 
-// decodeNotices decodes rows, and fills in each notice's procedure and the version that has replaced its list.
+// decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what early releases omitted.
 func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {

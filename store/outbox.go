@@ -56,13 +56,13 @@ type outbox struct {
 	tx     *gorm.DB
 }
 
-// isFiledByResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
+// isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
 func (o *outbox) isFiledByResidents(c caseDoc) (bool, error) {
 	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
 
-// markOptional marks m, the message about a new task of case c, as optional if the task's stage is. task looks up a task by id.
+// markOptional marks m, the message about a new task of case c, as optional if the task's stage is optional. task looks up a task by id.
 func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
 	p, err := o.reader.procedureOf(o.tx, c)
 	if err != nil || p == nil {
@@ -78,7 +78,7 @@ func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
 	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"), "the cases of messages")
 }
 
-// caseState returns the case with its procedure and tasks after an event has been folded. Progress messages are derived from it.
+// caseState returns f's case, procedure and loaded tasks after e, for progress messages. If e changes phase or closes, it loads all tasks.
 func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.c.Case}
 	p, err := r.procedureOf(tx, f.c)

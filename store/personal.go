@@ -55,7 +55,7 @@ func (r *personalRegistry) hooks() (list []Personal) {
 	return list
 }
 
-// withRolls returns the hooks of the features that have rolls.
+// withRolls returns the hooks of the features that have rolls, which are those that set SealFormer.
 func (r *personalRegistry) withRolls() []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.SealFormer == nil })
 }

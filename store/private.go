@@ -101,7 +101,7 @@ func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
 	return &row, nil
 }
 
-// loadPrivateKey returns the decrypted key of a case, or nil if the case has no private fields.
+// loadPrivateKey returns a case's decrypted key, or nil if it has none. An erased key has a nil lock. It may return ErrPrivateLocked.
 func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil {
@@ -245,7 +245,7 @@ func preparationAssociatedData(id string) string { return "preparation " + id }
 // encryptedPrefix begins every text that the vault has encrypted, and no JSON.
 const encryptedPrefix = "v1."
 
-// decryptOrPlain decrypts a column, or returns it unchanged if an earlier release wrote it in plain text.
+// decryptOrPlain decrypts stored with the associated data owner, or returns it unchanged if an earlier release wrote it in plain text.
 func (v *Vault) decryptOrPlain(stored, owner string) (string, error) {
 	if !strings.HasPrefix(stored, encryptedPrefix) {
 		return stored, nil

@@ -10,8 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// privateRetention returns the hooks that erase the private fields of cases after their retention period, except where the law
-// requires keeping them.
+// privateRetention returns the hooks that erase the private fields of cases after their retention period, unless the law keeps them.
 func (s *Store) privateRetention() Personal {
 	return Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM private_keys WHERE filled AND NOT retained"),

@@ -104,7 +104,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 // legacyHashesOwner returns the associated data that ties encrypted legacyHashes to their case.
 func legacyHashesOwner(number string) string { return "former hashes " + number }
 
-// encryptLegacyEvents encrypts the stored answers of k's case, and adds the new hashes of those that were intact to former.
+// encryptLegacyEvents encrypts the private fields in the stored answers of k's case, and adds the new hashes of intact answers to former.
 func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error {
 	var rows []eventRow
 	if err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error; err != nil {
@@ -188,8 +188,8 @@ type legacyVerifier struct {
 	key    *privateKey // nil: erased, or the store has no key ring
 }
 
-// loadLegacyVerifier returns the verifier of a case's rows that were encrypted after hashing. It accepts no row if the case has
-// none, or if the key ring shows that the list of hashes was altered.
+// loadLegacyVerifier returns the verifier for those rows of a case that were encrypted after hashing. The verifier accepts nothing if
+// the case has no such rows, or if the key ring shows that the stored list of their hashes was altered.
 func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifier, _ error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil || row.Former == "" {
@@ -209,7 +209,7 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 	return c, err
 }
 
-// acceptsLegacyEvent reports whether e was encrypted after hashing and matches the hash noted then; with the key, its original too.
+// acceptsLegacyEvent reports whether e matches the hash noted when it was encrypted and, if c has the key, e.Hash after decryption.
 func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	if !hasEncryptedFields(e.Fields) || c.hashes[e.Seq] != e.Sum() {
 		return false
@@ -219,7 +219,7 @@ func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	return c.key == nil || err == nil && e.Sum() == e.Hash
 }
 
-// acceptsLegacyForm reports whether f was encrypted after hashing and matches the hash noted then; with the key, its original too.
+// acceptsLegacyForm reports whether f.Form matches the hash noted when it was encrypted and, if c has the key, f.FormHash after decryption.
 func (c legacyVerifier) acceptsLegacyForm(f filingRow) bool {
 	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false

@@ -86,7 +86,7 @@ func batchSpanOptions(batch []*pendingAppend) []trace.SpanStartOption {
 	return []trace.SpanStartOption{trace.WithLinks(links...), trace.WithAttributes(of)}
 }
 
-// appendBatch appends events to the logs of several cases, each at most once, in one transaction.
+// appendBatch appends each element's events in one transaction, and sets its head. It sorts batch, in which no case may occur twice.
 func (s *Store) appendBatch(ctx context.Context, batch []*pendingAppend) error {
 	slices.SortFunc(batch, func(a, b *pendingAppend) int { return strings.Compare(a.number, b.number) })
 	numbers := db.Map(batch, func(a *pendingAppend) string { return a.number })

@@ -147,8 +147,8 @@ func (r commandRow) command() (record.Command, error) {
 	return c, err
 }
 
-// SettleCommand records the outcome of a pending command: done without an event, or refused with the reason for its sender.
-// The first outcome is final. A command that has caused events stays done.
+// SettleCommand sets a pending command to end: done although it caused no event, or refused with a reason for its sender. It does
+// nothing if the command is unknown or no longer pending, so the first outcome is final.
 func (s *Store) SettleCommand(ctx context.Context, id string, end record.CommandEnd) error {
 	if end.State != record.CommandDone && end.State != record.CommandRefused {
 		return db.Invalid(CodeFilter, "操作的结果 %.40q 无效", end.State)
@@ -194,8 +194,7 @@ func findCommand(tx *gorm.DB, id string) (commandRow, error) {
 	return r, err
 }
 
-// CommandBacklog counts the commands that are stored and not settled. oldest is when the first of them was stored, in engine time;
-// zero when there is none.
+// CommandBacklog counts the pending commands. oldest is the engine time at which the first was stored, or zero if there is none.
 func (r *Reader) CommandBacklog(ctx context.Context) (n int64, oldest time.Time, err error) {
 	var first sql.NullInt64
 	err = r.db.Read(ctx).Raw("SELECT count(*), min(stored) FROM commands WHERE state = 'pending'").Row().Scan(&n, &first)

@@ -72,13 +72,13 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	return f, nil
 }
 
-// readReapplications returns the cases that follow a closed one (再次申请, 重办).
+// readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn and refused ones.
 func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
 	numbers, err := db.Column[string](r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"), "case_number", "the later cases")
 	return db.Map(numbers, func(n string) childCase { return childCase{Number: n} }), err
 }
 
-// ChildrenEndingWith lists the cases that end with a case when it ends early.
+// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their parent ends early.
 func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
 	of, err := r.readCaseDoc(ctx, number)
 	var numbers []string

@@ -82,7 +82,7 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
 }
 
-// LastChange returns the position of the newest change, where a new reader begins. It is 0 if the feed is empty.
+// LastChange numbers the pending changes, and returns the position of the newest change, where a new reader begins; 0 for an empty feed.
 func (s *Store) LastChange(ctx context.Context) (int64, error) {
 	if err := s.UpdateFeed(ctx); err != nil {
 		return 0, err

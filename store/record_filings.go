@@ -59,13 +59,14 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 	return filing, err
 }
 
-// CaseForm returns the form in force. Unlike CaseFiling it reads no earlier version, of which a long case has dozens.
+// CaseForm returns a case's current form, decrypted (see readFiling). Unlike CaseFiling it skips earlier corrections, which may be dozens.
 func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
 	filing, err := r.readFiling(ctx, number, false)
 	return filing.Form, err
 }
 
-// readFiling returns a case's filing with its current form, decrypted. Without allVersions it reads only the last correction.
+// readFiling returns a case's filing with its current form, decrypted, or with the form of the command that ctx names (procedure.AsOf).
+// Without allVersions it reads only the last correction. It returns CodeCase for an unknown case.
 func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
 	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing", db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
 	if err != nil {

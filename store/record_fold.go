@@ -144,8 +144,8 @@ func (f *fold) apply(events []procedure.Event) error {
 	return nil
 }
 
-// summarize applies summarizeTasks to the case and its open tasks. It also marks the case as paused if none of those tasks has a
-// deadline while a clock of the case is paused (补正).
+// summarize recomputes the case's task count, next deadline, card and flags from its open tasks (see summarizeTasks). It also marks the
+// case as paused if it has open tasks, none of them has a deadline, and a clock of the case is paused (补正).
 func (f *fold) summarize() error {
 	c := &f.c
 	tasks, err := f.tasks.currentItems()

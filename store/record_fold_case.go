@@ -139,7 +139,7 @@ func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.C
 	}
 }
 
-// openPause adds an open pause to a deadline that has none: the event that pauses a clock carries the deadline from before the pause.
+// openPause adds a pause that begins at from to d, unless d has an open one. A pausing event carries the deadline from before the pause.
 func openPause(d *calendar.Deadline, from time.Time, ground string) {
 	if n := len(d.Pauses); n > 0 && d.Pauses[n-1].To == nil {
 		return

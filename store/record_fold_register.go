@@ -91,7 +91,7 @@ func normalValue(value json.RawMessage) string {
 	return text
 }
 
-// foldRegisterEntered adds an entry to a register. It adds none if the first column, which names the row, is empty.
+// foldRegisterEntered adds an entry to a register, unless e's actor is a person or the first column, which names the row, is empty.
 func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
@@ -156,7 +156,7 @@ func (e registerEntryRow) rowID() string {
 	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
-// saveEntries writes entries under the district in which their unit lies today, and those of a merged unit under its successor.
+// saveEntries upserts register entries. It first moves them, in place, to their unit's present district and a merged unit's successor.
 func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
 	units, err := UnitsByCode(tx, codes)

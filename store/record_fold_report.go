@@ -27,8 +27,8 @@ func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	return nil
 }
 
-// reroute applies a revision that has changed the community, or made the case a complaint, and marks its tasks as misrouted. A
-// resident's case moves to the unit where it should have been filed. One that a clerk filed stays with the clerk's unit.
+// reroute applies a correction that names another community, which then sees the case, or that makes the case a complaint, which is then
+// hidden from a.KeptFrom. It marks all tasks as misrouted, and moves a resident's case (not a clerk's) to that community or the district.
 func (f *fold) reroute(a procedure.Amends) error {
 	unit := a.Community
 	switch {
@@ -50,7 +50,8 @@ func (f *fold) reroute(a procedure.Amends) error {
 	return err
 }
 
-// hideFromUnit hides a case that has become a complaint from unit, and removes all its holders but the user and post that filed it.
+// hideFromUnit hides a complaint case from unit, and removes all its holders but the user who filed it and that user's role. A role
+// of a street or community, a resident and the service role are moved to the district, so that the user's own unit loses access.
 func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.addHolder(procedure.Holder{Role: procedure.Role(HiddenFromRole(unit))})

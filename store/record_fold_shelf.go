@@ -44,7 +44,7 @@ const (
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
 )
 
-// readProjections reads the stored projections of the cases in parts. Of a long case (longRecord) it reads only the current rows.
+// readProjections reads the projections of the cases in parts. Of a long case (longRecord) it reads only what selectCurrentRows selects.
 func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
 	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
@@ -110,7 +110,7 @@ type item[V any] struct {
 	stored *V
 }
 
-// newShelf returns the cache of one case's rows in a projection table. isCurrent filters currentItems; nil if that is unused.
+// newShelf returns the cache of one case's rows in a projection table. isCurrent selects what currentItems returns; pass nil if unused.
 func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
 	s := &shelf[V]{
 		items: map[string]*item[V]{}, undecoded: from.rows[[2]string{table, number}],
@@ -149,7 +149,7 @@ func (s *shelf[V]) currentItems() (map[string]*item[V], error) {
 	return s.candidates, nil
 }
 
-// allItems returns every item. For a long case that is slow.
+// allItems returns every item. For a long case (longRecord) the first call reads all its rows from the database, which is slow.
 func (s *shelf[V]) allItems() (map[string]*item[V], error) {
 	if s.readMore != nil {
 		rows, err := s.readMore("")

@@ -121,7 +121,7 @@ func (f *fold) putWaitSpell(id, court string, from, to time.Time) {
 	f.putSpell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayNumberOf(from), Closed: dayNumberOf(to)})
 }
 
-// putPauseSpell stores the open pause of a clock that resumes or stops as a wait spell.
+// putPauseSpell collects a wait spell for the open pause of clock d, if it has one. e resumes or stops the clock, and so ends the spell.
 func (f *fold) putPauseSpell(e procedure.Event, d record.Deadline) {
 	for _, p := range d.Deadline.Pauses {
 		if p.To != nil {

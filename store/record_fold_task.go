@@ -56,7 +56,7 @@ func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
 	return &record.Handed{By: e.Actor.Title(), How: how, Text: e.Note}
 }
 
-// editTask returns a task for an event to change, or an error if the case has no such task.
+// editTask returns the task id for e to change, marks it as changed and sets its Seq to e's. It refuses if the case has no such task.
 func (f *fold) editTask(e procedure.Event, id string) (*taskDoc, error) {
 	t, err := f.tasks.edit(id)
 	if err != nil {
@@ -141,7 +141,8 @@ func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 	return nil
 }
 
-// foldTaskMoved changes a task's holder. 转办 passes the responsibility on; 委派 lends the task and remembers the owner.
+// foldTaskMoved changes a task's holder and, if p has one, its deadline, and marks the task as unread. A delegation (委派) remembers
+// the owner; any other move records a spell for a holder who was late. A reseat to the same post clears Unmanned and keeps the holder.
 func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
@@ -254,8 +255,8 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	return f.supersede(e, t)
 }
 
-// supersede marks as superseded the earlier tasks that latest repeats, if the case is long. Permissions, recusals and messages ask
-// whether a user has held or answered a stage, or who did so last, and the latest of such tasks tells that as well as all of them.
+// supersede marks as superseded the earlier tasks that latest repeats (isRepeatOf), if the case is long (longRecord), so that appends need
+// not read them. Permissions, recusals and messages only ask who has held or answered a stage, which latest tells as well.
 func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
 		return nil

@@ -54,7 +54,7 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 // legacyOutsideCourts are the parties that early releases named in waits that are nobody's delay.
 var legacyOutsideCourts = []string{procedure.Time, "业主、居民"}
 
-// completeLegacyWait returns w with Outside (nobody's delay) set if an early release recorded it as waiting for time or residents.
+// completeLegacyWait returns w, with Outside set (it is nobody's delay) if an early release recorded it as a wait for time or residents.
 func completeLegacyWait(w record.Wait) record.Wait {
 	w.Outside = w.Outside || w.What == "" && slices.Contains(legacyOutsideCourts, w.Court)
 	return w

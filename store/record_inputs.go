@@ -20,7 +20,7 @@ func (inputsRow) TableName() string { return "case_inputs" }
 
 func (r inputsRow) values() []any { return []any{r.CaseNumber, r.Seq, r.Body} }
 
-// storeInputs stores and clears the workflow inputs (Event.Inputs) of new events, and deletes those before a new checkpoint.
+// storeInputs moves the workflow inputs (Event.Inputs) from new events into case_inputs, and deletes the rows before a new checkpoint.
 func storeInputs(c *db.Script, parts []newEvents) error {
 	var rows, checkpoints []inputsRow
 	for _, p := range parts {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// completeNotice sets e.Fields to a procedure.NoticeRecord with current unit names, the facts, and the intake's text, which names
-// people and also goes into e.Note. before and after are the events around e in the same append.
+// completeNotice sets e.Fields to the notice's procedure.NoticeRecord: its facts, and its body with current unit names, extended by the
+// intake's text, which may name people. It also puts that text into e.Note. before and after are the events around e in the same append.
 func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
 	var n procedure.Posted
 	if json.Unmarshal(e.Data, &n) != nil {
@@ -72,7 +72,7 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted
 	return intake.WriteNotice(n, form, past)
 }
 
-// completeBallotCount adds the stored result of a ballot, which has names, to its event. The workflow reports only numbers.
+// completeBallotCount sets e.Fields to the stored result of the ballot that e counts. The result has names, which the workflow lacks.
 func completeBallotCount(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Counted
 	if json.Unmarshal(e.Data, &p) != nil {

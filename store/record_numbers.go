@@ -41,7 +41,7 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 
 var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
 
-// SkipCaseNumber advances the counter beyond a case number, which a restored database may not know.
+// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a malformed number.
 func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {

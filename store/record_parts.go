@@ -37,8 +37,8 @@ func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
 	return db.List(tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)), "the last amendment", eventRow.event)
 }
 
-// completeLaneAnswer replaces the fields of a lane's answer by the whole current form with the answer's part applied. The command was
-// built on a form that other lanes may have changed since.
+// completeLaneAnswer sets e.Fields to the current form with the corrected part applied, if e is an answer that corrects only a part of the
+// form. Its command was built on a form that other lanes may have changed since. before holds the earlier events of the same append.
 func (s *Store) completeLaneAnswer(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var a procedure.Answered
 	if len(e.Fields) == 0 || json.Unmarshal(e.Data, &a) != nil || a.Amends == nil || a.Amends.Part == nil {

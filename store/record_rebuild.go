@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Rebuild recomputes all projections from the events in one transaction: readers see the old rows until the new ones are complete. It changes
-// nothing unless a projection was wrong.
+// Rebuild recomputes all projections and search indexes from the events in one transaction. It blocks all appends meanwhile; readers see
+// the old rows until the new ones are complete. The rows come out the same unless a projection was wrong.
 func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	began := s.now()
 	var report record.Rebuilt

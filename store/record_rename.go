@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// noticeWithCurrentUnitNames returns n's body and facts for storing. In the body it replaces the names of units that were renamed
-// or merged since the case began; Renaming holds the title and the other texts that this changes.
+// noticeWithCurrentUnitNames returns n's body and facts for storing, with the present names of units renamed or merged since the case
+// began. The result's Renaming holds n's title, text, series, subject and signature with the new names, each only if it changes.
 func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
 	r := procedure.NoticeRecord{Body: n.Blocks(), Facts: n.Facts}
 	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
@@ -49,8 +49,8 @@ func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedu
 	return r, nil
 }
 
-// addUnitNamesToEscalation adds procedure.UnitNames to an escalation if the superior's unit or the holder's has ever been renamed. The workflow
-// knows the names of the day on which the stage opened.
+// addUnitNamesToEscalation sets the Fields of an escalation e to the present names (procedure.UnitNames) of the superior's and the holder's
+// units, each only if it was ever renamed. The workflow knows only the names of the day on which the stage opened.
 func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Reminded
 	if json.Unmarshal(e.Data, &p) != nil || p.To == nil {

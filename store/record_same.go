@@ -7,10 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// isSameEvent compares the parts of two events that come from the workflow, not those that the store adds.
-//
-// After an upgrade, a workflow may send stored events again in the wording of the new release. So wording is ignored, and the log keeps
-// the original.
+// isSameEvent reports whether a and b are equal in the parts that come from the workflow, apart from wordingKeys and laterKeys. After an
+// upgrade, a workflow may send stored events again in the wording of the new release; the log keeps the original.
 func isSameEvent(a, b procedure.Event) bool {
 	bare := func(e procedure.Event, data json.RawMessage) string {
 		return procedure.Event{
@@ -42,6 +40,7 @@ func withoutWording(data json.RawMessage) json.RawMessage {
 	return b
 }
 
+// deleteWordingKeys deletes wordingKeys and laterKeys from the decoded JSON value v, in place and at any depth, and returns v.
 func deleteWordingKeys(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

@@ -142,8 +142,8 @@ func countReapplications(tx *gorm.DB, number string) (n int64, err error) {
 	return n, db.ErrorOf(result, "count reapplications")
 }
 
-// checkReapplicationLimit refuses one reapplication too many for a case. That case's filing stays locked until the transaction ends, so
-// that the second of two concurrent filings counts the first.
+// checkReapplicationLimit refuses f if the case f.Follows is unknown, or has f.Most reapplications already. That case's filing stays
+// locked until the transaction ends, so that the second of two concurrent filings counts the first.
 func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil

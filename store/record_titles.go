@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// withTitle copies the filing's title, which bypasses the engine, into list[0] in place, if that event starts a case without one.
+// withTitle returns list. If list[0] starts a case and has no title, it copies the stored filing's title into that event, in place.
 func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
 	if len(list) == 0 || list[0].Type != procedure.CaseStarted {
 		return list, nil

@@ -47,7 +47,7 @@ func addsOwnItem(p procedure.Published, number string) bool {
 	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
 }
 
-// intakeOf returns the intake of a case's procedure. It is zero if neither the stored events nor those in before start the case.
+// intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in before) starts it.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
 	begun, err := readEarlierEvents(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
@@ -136,7 +136,7 @@ func readEarlierEvents(tx *gorm.DB, number string, about []procedure.Event, kind
 	return list, err
 }
 
-// unitNames returns the names of units in the order of codes, each once: a merged unit's successor, an unknown unit's code.
+// unitNames returns the distinct names of units in the order of codes. A merged unit has its successor's name, an unknown one its code.
 func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 	var rows []struct{ Code, Name string }
 	err := tx.Table("units").Select("units.code, coalesce(successor.name, units.name) AS name").

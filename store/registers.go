@@ -36,7 +36,7 @@ func fromSubquery(tx *gorm.DB, c condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
 }
 
-// Registers returns the registers that a district's cases have written to, oldest first, as far as a reader may read them.
+// Registers returns the registers in which a district has entries that reader may read, oldest first, with columns, states and row count.
 func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error) {
 	var shapes []struct{ Register, Heads, State string }
 	var counts []struct {
@@ -231,7 +231,7 @@ func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 
 const maxSuggestedNames = 10
 
-// RegisterNames returns up to maxSuggestedNames distinct row names that contain text: unit's first, then the newest.
+// RegisterNames suggests up to maxSuggestedNames names that contain text, from rows grouped by name: those of unit first, then the newest.
 func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error) {
 	if err := db.CheckText(register, text); err != nil {
 		return nil, err

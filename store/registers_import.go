@@ -66,7 +66,7 @@ func readableImports(s record.Scope, table string) condition {
 	return where(table + ".imported_by <> ''").and(either(list))
 }
 
-// newKeyAdder returns a function that returns an imported row's values with the digest of its key, like completeRegisterEntry.
+// newKeyAdder returns a function that copies an imported row's values and adds, under keyMember, the digest of its valid document number.
 func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.ImportedRow) map[string]json.RawMessage, error) {
 	digest, err := s.keyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
@@ -78,7 +78,7 @@ func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.Im
 	}, err
 }
 
-// RowIdentifier returns a function that gives the id of the register row that an imported row joins; "" if it lacks a needed key.
+// RowIdentifier returns a function that gives the id of the register row to which an imported row belongs, or "" if it lacks a needed key.
 func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.Registered) (identify record.RowIdentifier, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		keyed, err := s.newKeyAdder(tx, p)

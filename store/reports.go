@@ -120,7 +120,7 @@ func (w workdays) postgresArray() string {
 	return "{" + strings.Join(texts, ",") + "}"
 }
 
-// fixedWidthText returns the running counts of working days as one text of four characters each, because SQLite has no arrays.
+// fixedWidthText concatenates the running counts of working days, each padded to four characters, because SQLite has no arrays.
 func (w workdays) fixedWidthText() string {
 	var b strings.Builder
 	for _, n := range w.n {

@@ -25,7 +25,7 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 	return o, db.Wrap(err, "read the overview")
 }
 
-// countOpen groups q's open cases by the two columns in groups, and calls add with each group's values, total and count per focus.
+// countOpen groups q's open cases by the two columns in groups. It calls add with each group's two values and its counts, also per focus.
 func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Time, add func(a, b string, n record.CaseCount)) error {
 	columns := condition{groups.sql + ", count(*)", groups.args}
 	for _, focus := range focuses {
@@ -90,7 +90,7 @@ func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o
 	return err
 }
 
-// readAgenda sets o.Agenda to the next f.Lines deadlines and ends of waits. A case's tasks with equal title and deadline are one.
+// readAgenda sets o.Agenda to the next f.Lines deadlines and ends of waits within soonBounds. It merges a case's lines that are equal.
 func (r *Reader) readAgenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	from, to := soonBounds(f.Now)
 	visible := db.Fresh(tx).Table(casesTable).Select("?", r.bodyMember("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)

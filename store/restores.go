@@ -39,7 +39,7 @@ func (r restoreRow) restore() *record.Restore {
 }
 
 // RecordRestore prepares a restored database for use: it advances all counters and the feed beyond what may have been given out since the
-// backup, and marks the restore in the feed. Both times are real; backedUp is zero if it is unknown.
+// backup, and marks the restore in the feed. backedUp, the time of the backup or zero if unknown, and now are engine time.
 func (s *Store) RecordRestore(ctx context.Context, backedUp, now time.Time) (restore *record.Restore, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil { // or the next start would record it again
@@ -86,7 +86,7 @@ func recordRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error
 	return row.restore(), nil
 }
 
-// readLastActivity estimates a backup's time from below: it returns when the last command, or else audit entry, was stored, or now.
+// readLastActivity returns when the last command was stored, or else the last audit entry, or else now. It estimates a backup's time.
 func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	var last int64
 	err := tx.Raw("SELECT COALESCE((SELECT max(stored) FROM commands), (SELECT max(at) FROM deeds WHERE at < ?), ?)",

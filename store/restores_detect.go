@@ -19,8 +19,8 @@ const instanceSetting = "database.instance"
 const selectInstance = `SELECT concat_ws('.', system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8),
 	(SELECT oid FROM pg_database WHERE datname = current_database()), CAST(CAST('feed' AS regclass) AS oid)) FROM pg_control_system()`
 
-// DetectRestore records and returns a restore if the PostgreSQL instance differs from the one noted before, and else returns nil.
-// A standby that has taken over counts too, because nothing shows whether it has received everything.
+// DetectRestore records and returns a restore if the PostgreSQL instance differs from the one noted before, and notes the present one. It
+// returns nil otherwise, and on SQLite. A standby that has taken over counts too, because nothing shows whether it received everything.
 func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *record.Restore, err error) {
 	if !s.db.Postgres() {
 		return nil, nil

@@ -16,8 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// eraseOldDrafts deletes the drafts and preparations, their unattached files and the claims of filed drafts, once periods.Private
-// and the grace period have passed; 0 keeps them. It skips those about a case, which are erased with its private fields.
+// eraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older than periods.Private
+// days plus the grace period. A period of 0 keeps all. It skips drafts and preparations about a case, which go with its private fields.
 func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil

@@ -75,7 +75,7 @@ func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number
 	return appendAuditEntry(tx, entry)
 }
 
-// eraseRollPart erases one part of a case's personal data. With the names it also deletes the attachments that show a voter's choice.
+// eraseRollPart erases one part of a case's personal data. For personal.Names it also deletes the attachments that show a voter's choice.
 func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) error {
 	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
 		return err
@@ -86,7 +86,7 @@ func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) er
 	)
 }
 
-// RemoveErasedFiles deletes the contents of erased attachments, except those that another attachment shares.
+// RemoveErasedFiles calls remove to delete the content of each erased attachment, unless a remaining attachment has the same content.
 func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.Context, sha256 string) error) error {
 	var keys []string
 	err := errors.Join(

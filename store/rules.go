@@ -46,7 +46,7 @@ func (r *Reader) DistrictRules(ctx context.Context, district string) (rules.Dist
 	return newest[0].Rules, nil
 }
 
-// AddRuleVersion stores v as the district's rules, as confirmed in p. It refuses with CodeRulesStale if v.Version already exists.
+// AddRuleVersion stores v with the reason, names and time of the confirmed proposal p. It returns CodeRulesStale if v.Version exists.
 func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	body, err := db.Encode(v.Rules)
 	if err != nil {

@@ -35,7 +35,7 @@ func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 	return v.lock.OpenText(owner, sealed)
 }
 
-// Renew encrypts the result of Seal again with the newest key, and reports the age of the key that had encrypted it.
+// Renew re-encrypts a result of Seal with the newest key. The seal.Age says whether its key was the newest, an older or an unknown one.
 func (v *Vault) Renew(owner, sealed string) (string, seal.Age) { return v.lock.Renew(owner, sealed) }
 
 // Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be tested against one.

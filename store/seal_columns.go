@@ -10,8 +10,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// EncryptedColumns returns the columns that can be encrypted again with another key: those of the core and of the registered features. Use
-// them after Unlock.
+// EncryptedColumns returns the columns of the core and of the registered features that a key rotation re-encrypts. Use them after Unlock.
 func (s *Store) EncryptedColumns() []rolls.Column {
 	all := []rolls.Column{
 		s.EncryptedColumn("保密栏目的密钥", "private_keys", "secret", ByKey(privateOwner), "case_number"),
@@ -60,7 +59,7 @@ func (s *Store) ScheduleWipe(ctx context.Context) error {
 // KeyedCase is a case that has not ended, with the id of the key under which it was filed (seal.Ring.ID).
 type KeyedCase struct {
 	Number, KeyID string
-	Kind          procedure.Kind // empty: it is filed and has not started yet
+	Kind          procedure.Kind // empty if the case is filed but has not started yet
 	State         procedure.CaseState
 }
 

@@ -27,7 +27,7 @@ type UnitRow struct {
 	District   string
 	Disabled   bool
 	MergedInto string
-	Former     string // []record.FormerUnit; empty: none
+	Former     string // the earlier names and paths, as JSON of []record.FormerUnit; empty if there are none
 	Joined     bool
 }
 
@@ -63,7 +63,7 @@ func (r UnitRow) nameInCase(closed *time.Time) (string, error) {
 	return u.NameAt(*closed), err
 }
 
-// SaveUnit adds or changes a unit of the tree.
+// SaveUnit adds or replaces a unit. It is PutUnit in a transaction of its own.
 func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, false) })
 }
@@ -73,8 +73,9 @@ func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, true) })
 }
 
-// PutUnit stores and audits a unit in the caller's transaction, and qualifies the names of its namesakes. With once it only adds
-// the unit, and returns CodeUnitExists if the code is taken.
+// PutUnit stores and audits u in tx, and qualifies its namesakes' names. It ignores u.Former, u.MergedInto and u.Joined. A new path blocks
+// event appends until tx ends, and recomputes the areas of the unit's cases. If once is set, it only inserts: a taken code is refused
+// with CodeUnitExists.
 func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !isValidPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
@@ -122,7 +123,8 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	return auditUnit(tx, old, row)
 }
 
-// ChangeUnit updates only the fields that the change sets.
+// ChangeUnit renames, disables or enables a unit, audits that, and requalifies its namesakes. It refuses an unknown or merged unit.
+// No event can be appended meanwhile.
 func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		before, after, err := s.editTree(tx, func(t record.Tree) error {
@@ -149,6 +151,7 @@ func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange
 	})
 }
 
+// auditUnitChange converts a unit's old and new state to rows, and audits the difference between the rows.
 func auditUnitChange(tx *gorm.DB, before, after record.Unit) error {
 	old, err := newUnitRow(before)
 	if err != nil {
@@ -243,7 +246,7 @@ func inDistrict(column, district string) condition {
 		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
 }
 
-// auditUnit audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of these has changed.
+// auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of these has changed.
 func auditUnit(tx *gorm.DB, old, now UnitRow) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
@@ -267,7 +270,7 @@ func EnabledLabel(disabled bool) string {
 	return "在用"
 }
 
-// formerPaths returns the paths that the units of a subtree had before they were moved.
+// formerPaths returns the paths that the units under area had before each move or renaming, so it may include present paths.
 func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
 	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", UnitsUnderPath(tx, area)))
 	for _, u := range units {

@@ -11,7 +11,7 @@ import (
 
 // A street that was its own district joins a real one. What the district has applies; what it lacks is taken over from the street.
 
-// DescribeDepartments lists for the user the departments that the street had created. Only a person can match them with the district's.
+// DescribeDepartments adds an effect that names the joining street's enabled departments, which a person must match with the district's.
 func DescribeDepartments(o *Reorganiser) error {
 	var names []string
 	for _, code := range o.Moved {
@@ -25,7 +25,7 @@ func DescribeDepartments(o *Reorganiser) error {
 	return nil
 }
 
-// JoinDefinitions gives the street's definitions to the district. One with the name of a definition in force there is retired.
+// JoinDefinitions moves the joining street's definitions to the district, and retires each whose name the district already has in force.
 func JoinDefinitions(o *Reorganiser) error {
 	var rows []struct {
 		Kind, District, Body string
@@ -66,7 +66,7 @@ func JoinDefinitions(o *Reorganiser) error {
 	return nil
 }
 
-// JoinIndicators gives the street's indicators to a district that has set none.
+// JoinIndicators copies the joining street's indicators to the district, unless the district has set its own.
 func JoinIndicators(o *Reorganiser) error {
 	var rows []indicatorSheetRow
 	if err := o.TX.Where("district = ?", o.Unit).Find(&rows).Error; err != nil || len(rows) == 0 {
@@ -82,8 +82,8 @@ func JoinIndicators(o *Reorganiser) error {
 	return result.Error
 }
 
-// JoinRules makes the street's rules the first version of a district that has neither rules nor another street. Otherwise other streets
-// would get rules that nobody has confirmed for them, so the street's are only offered as a file.
+// JoinRules copies the joining street's rules to the district as version 1, if the district has neither rules nor another street. Otherwise
+// it only adds an effect saying that the district's rules apply: other streets must not get rules that nobody has confirmed for them.
 func JoinRules(o *Reorganiser) error {
 	var own, theirs []ruleVersionRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("version DESC").Limit(1).Find(&own).Error; err != nil {

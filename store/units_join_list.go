@@ -68,7 +68,8 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 	return importList(o.TX, v)
 }
 
-// addAdmittedWork publishes the district's list (versions: theirs) plus the street's unexpired admitted items, renumbered, if any.
+// addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the street's items added under
+// new numbers. theirs are the district's versions, oldest first. It publishes nothing if there is no such work.
 func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {

@@ -50,8 +50,8 @@ func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Re
 	return o, nil
 }
 
-// requireOwnArea refuses units outside the caller's area. The administrator of a street that is alone may also move it into a
-// district in which nobody has ever held a post: there is nobody else to do it.
+// requireOwnArea refuses if the unit or its destination is outside the caller's area. As an exception, a standalone street's administrator
+// may move the street into a district in which nobody has ever held a post, because nobody else could.
 func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	u, to := t[o.Unit], t[o.To]
 	switch {
@@ -136,7 +136,7 @@ func DescribeCases(o *Reorganiser) error {
 	return nil
 }
 
-// MoveRegisters files the register entries of the moved units under their present district and successor.
+// MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present district and successor.
 func MoveRegisters(o *Reorganiser) error {
 	var entries []registerEntryRow
 	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
@@ -164,7 +164,7 @@ func AuditReorganisation(o *Reorganiser) error {
 	return Audit(o.TX, d)
 }
 
-// DescribeOwnCases lists for the user the merged unit's running elections and votes, which go on though its committee is gone.
+// DescribeOwnCases adds an effect that lists a merged community's running elections and votes, which go on though its committee is gone.
 func DescribeOwnCases(o *Reorganiser) error {
 	var kinds []procedure.Kind
 	for _, p := range o.store.Reader().Catalog() {

@@ -57,7 +57,7 @@ func (v *recount) addLeaf(l leafLine) {
 	v.times = append(v.times, at.UnixMicro())
 }
 
-// addBallot checks one ballot and makes it replace the voter's earlier one.
+// addBallot checks the ballot at index of the ledger and, if its voter is on the roll, stores it in place of the voter's earlier one.
 func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if b.rule != v.head.Rule.ID {
 		v.fail(ballotRule, "第 %d 号按规则 %q", index, b.rule)
@@ -97,7 +97,7 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	who.door = b.channel == "door"
 }
 
-// addClosingLeaf records the ledger's closing leaf. It reports a second one, and a number of ballots that differs from the ledger's.
+// addClosingLeaf stores the ledger's closing leaf. It adds a finding for a second one, or if the leaf's count of ballots is wrong.
 func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	if v.closing != nil {
 		v.fail(closeOnce, "第 %d 号又是截止记录", index)
@@ -110,7 +110,7 @@ func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	}
 }
 
-// sumBallots adds up each voter's last ballot, with the weights of the roll.
+// sumBallots adds each voter's weight on the roll to the total of the voter's last choice, or to Signed if the voter only signed.
 func (v *recount) sumBallots() {
 	for _, who := range v.roll {
 		switch {

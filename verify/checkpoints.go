@@ -39,7 +39,7 @@ func parseCheckpoint(text string) (checkpoint, bool) {
 	return p, f.isComplete() && err == nil
 }
 
-// openNote returns the text of a signed note, and whether its signature is valid for the key.
+// openNote returns the text of a signed note, even if its signature is invalid, and whether the signature is valid for v's key.
 func (v *recount) openNote(signed string) (string, bool) {
 	if v.verifier != nil {
 		if n, err := note.Open([]byte(signed), note.VerifierList(v.verifier)); err == nil {
@@ -92,7 +92,7 @@ func (v *recount) checkCheckpoints() {
 	v.checkRoots(all)
 }
 
-// readKnownCheckpoints parses the checkpoints that the user obtained elsewhere, and reports invalid ones.
+// readKnownCheckpoints returns the valid ones of the checkpoints that the user obtained elsewhere, and adds a finding for each other.
 func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	if len(v.known.Checkpoints) == 0 {
 		v.skip(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
@@ -178,8 +178,8 @@ func (f *frontier) root() tlog.Hash {
 	return root
 }
 
-// checkSeal checks that the file is unchanged since its export. No digest covers the seal's own line, so that line must be in its
-// canonical form.
+// checkSeal checks, by the signed digest in the last line (the seal), that the file is unchanged since its export; another encoding or
+// other line ends only cause a warning. No digest covers the seal's own line, so that line must be in its canonical form.
 func (v *recount) checkSeal() {
 	v.begin(formatSeal)
 	if v.seal == nil {

@@ -153,7 +153,7 @@ var (
 		ballotChannel, ballotWindow, pointPace}
 )
 
-// applicableTo returns the checks that apply to the export with this header. It filters c's list in place, so it must come last.
+// applicableTo returns the checks that apply to the export with header h. It filters c.list in place, so c is unusable afterwards.
 func (c *checks) applicableTo(h header) []Check {
 	others := onlySealed
 	if isSealed(h.Format) {
@@ -186,7 +186,7 @@ func (c *checks) begin(codes ...string) {
 	}
 }
 
-// skip sets a check's detail to the reason why it is not run. It does not change the check's state.
+// setSkipReason sets a check's detail to why, the reason that the check is not run. It does not change the check's state.
 func (c *checks) skip(code, why string) { c.at[code].Detail = why }
 
 func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }

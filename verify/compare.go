@@ -34,8 +34,8 @@ const (
 	pointKeptOwn = "checkpoint.kept"
 )
 
-// CompareCheckpoints checks whether the checkpoint later shows a fork or rollback against those in kept. An invalid key or later
-// is an ErrCheckpoint. Only the export shows whether a shorter ledger is a prefix of a longer: pass them in Known.Checkpoints.
+// CompareCheckpoints compares the checkpoint `later` with each one in kept, to find a fork or a rollback. It returns ErrCheckpoint if
+// key or `later` is invalid. It cannot tell whether a shorter ledger is a prefix of a longer one; Known.Verify can, with the export.
 func CompareCheckpoints(later string, kept []string, key string) (Comparison, error) {
 	verifier, err := note.NewVerifier(key)
 	if err != nil {

@@ -25,8 +25,8 @@ func saturatingAdd(a, b int64) int64 {
 
 func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-// groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: not at all (none), as
-// participants if they signed (abstainIfSigned), or for the option that leads in heads and, if area is set, area (followMajority).
+// groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: "none", not at all; "abstainIfSigned",
+// as participants if they signed; "followMajority", for the choice that leads in heads and, if area is set, also in area.
 func (t Totals) groups(silent string, area bool) map[string]Weight {
 	agree, part := t.Yes, t.castWeight()
 	switch silent {
@@ -78,7 +78,7 @@ func evaluateTests(tests []test, groups map[string]Weight) []testResult {
 	return results
 }
 
-// decideOutcome returns "passed", "rejected", or "invalid" if a quorum test fails; it then clears Decides in the other results.
+// decideOutcome returns "passed", "rejected" or, if a quorum test fails, "invalid". For "invalid" it clears Decides in non-quorum results.
 func decideOutcome(tests []test, results []testResult) string {
 	valid, agreed := true, true
 	for i, t := range tests {

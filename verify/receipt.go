@@ -112,8 +112,8 @@ func shortCode(digest [32]byte) string {
 	return base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ").EncodeToString(digest[:10])
 }
 
-// checkReceipts checks that the ballot of each receipt in Known is in the ledger and on both lists, with the same choice. Only a
-// receipt shows that a sealed choice is the voter's.
+// checkReceipts checks that the ballot of each receipt in v.known is in the ledger, on the voter list and on the ballot list, with the
+// same choice, and notes the ballots' list numbers in the check's detail. Only a receipt shows that a sealed choice is the voter's.
 func (v *recount) checkReceipts() {
 	if len(v.known.Receipts) == 0 {
 		v.skip(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")

@@ -60,8 +60,8 @@ func parseCommitment(text []byte) *edwards25519.Point {
 	return p
 }
 
-// verifyProof reports whether sealed, a commitment with its proof for the poll number, holds yes, no or abstain. The prover can
-// choose two of the three challenges; their sum must be the digest, which the prover cannot choose.
+// verifyProof reports whether the proof in sealed shows that its commitment holds yes, no or abstain. number is the poll's number.
+// The prover can choose two of the three challenges; the sum of all three must be the digest, which the prover cannot choose.
 func (c curve) verifyProof(number string, sealed []byte) bool {
 	point := parseCommitment(sealed[:32])
 	if point == nil {
@@ -140,11 +140,11 @@ type sealedVote struct {
 	places  map[string]int
 	ballots map[string]string // choice by number
 	last    string            // the previous ballot's number
-	counted Totals            // heads, from the second list
+	counted Totals            // the heads of each choice on the ballot list
 	lists   *listsLine
 }
 
-// addListedVoter adds one line of a sealed export's voter list to the roll. It reports a malformed or duplicate commitment.
+// addListedVoter adds one line of a sealed export's voter list to the roll. It adds a finding for a malformed or duplicate commitment.
 func (v *recount) addListedVoter(l listedLine) {
 	s := &v.sealed
 	fmt.Fprintf(v.listsHash, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
@@ -171,7 +171,7 @@ func (v *recount) addListedVoter(l listedLine) {
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
 
-// addListedBallot counts one line of a sealed export's ballot list. It reports a number out of order and an invalid choice.
+// addListedBallot counts one line of a sealed export's ballot list. It adds a finding for a number out of order or an invalid choice.
 func (v *recount) addListedBallot(l listedBallot) {
 	s := &v.sealed
 	fmt.Fprintf(v.listsHash, "ballot\t%s\t%s\n", l.Number, l.Choice)

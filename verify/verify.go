@@ -77,7 +77,7 @@ func (r Report) OK() bool {
 // Verify recounts an export. An error means that reading failed; problems with the export itself are in the report.
 func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 
-// Verify recounts an export like the function Verify, and also checks it against the key, checkpoints and receipts in k.
+// Verify recounts an export, and also checks it against k's key and checkpoints and, only if the export is sealed, k's receipts.
 func (k Known) Verify(r io.Reader) (Report, error) {
 	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), listsHash: sha256.New()}
 	if err := v.readExport(r); err != nil {
@@ -233,7 +233,7 @@ func (v *recount) readHeader(text []byte) bool {
 	return true
 }
 
-// chooseKey selects the user's public key, or else the export's own. It adds a finding if they differ or are not this poll's.
+// chooseKey sets v.key and v.verifier to the user's public key, or else the export's. Differing or foreign keys cause a finding.
 func (v *recount) chooseKey() {
 	v.begin(keyOrigin)
 	h := v.head
@@ -309,7 +309,8 @@ func (v *recount) addVoter(l voterLine) {
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 }
 
-// addVoterWeight adds w to the roll's total. It adds a finding unless w is one head, with an area exactly in a count by owners.
+// addVoterWeight adds w to the roll's total. It adds a finding, which names the voter by the masked name, unless w is one head with
+// an area that is positive in a count by owners and 0 otherwise.
 func (v *recount) addVoterWeight(masked string, w Weight) {
 	if w.Heads != 1 || w.Area < 0 || (w.Area > 0) != (v.head.Options.Counting == "owner") {
 		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, formatArea(w.Area))

@@ -11,8 +11,8 @@ import (
 	"go.temporal.io/sdk/temporal"
 )
 
-// Schedule creates a workflow's Temporal schedule if it does not exist, or anew if it is far behind. It then triggers the schedule
-// once, so that work left over from the last shutdown does not wait for the next interval.
+// Schedule creates the Temporal schedule that runs the workflow name at the interval every. An existing schedule keeps its interval,
+// even if deleteIfBehind has it created anew. Schedule then triggers one run, so that work left from the last shutdown does not wait.
 func Schedule(ctx context.Context, c client.Client, name string, every time.Duration, now time.Time) error {
 	spec := &client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}}
 	former := deleteIfBehind(ctx, c, name, now)

@@ -33,8 +33,8 @@ func TakeOver(ctx context.Context, c client.Client, version string) error {
 	return err
 }
 
-// ActivateIfNew makes a version current unless it has been active before, so that a restarted older worker takes no work back. It waits until Temporal has
-// seen the version poll, and reports whether the version is current.
+// ActivateIfNew makes a worker version current unless it has been current before, so that a restarted older worker takes no work
+// back. It retries until Temporal knows the version from a worker's poll, and reports whether the version is now current.
 func ActivateIfNew(ctx context.Context, c client.Client, namespace, version string) (current bool, err error) {
 	jobs.Poll(ctx, time.Second, func() bool {
 		current, err = tryActivateIfNew(ctx, c, namespace, version)

@@ -94,12 +94,12 @@ func (c admissionCase) isPastLastDay() bool {
 	return !c.matter.End.IsZero() && c.today().After(c.matter.End)
 }
 
-// hasExpired reports whether the matter's last day has passed. It is false for a history from before the version gate change.
+// hasExpired reports whether the matter's last day has passed and usesNewPath(change) is true. change is the id of a version gate.
 func (c admissionCase) hasExpired(change string) bool {
 	return c.isPastLastDay() && c.usesNewPath(change)
 }
 
-// hearingsStep returns the step that hears the streets and the communities. It adds the communities to heard.
+// hearingsStep returns the step that consults the streets and the communities in parallel. Each run adds the communities to *heard.
 func (c admissionCase) hearingsStep(heard *[]string) Step {
 	both := Side(admission.StreetHearing, admission.CommunityHearing)
 	return Step{both.stages, func(k Case, again []Option) *round {
@@ -112,8 +112,8 @@ func (c admissionCase) hearingsStep(heard *[]string) Step {
 	}}
 }
 
-// runFormalReview runs the formal review, with any corrections, and returns its last round. Acceptance stops the acceptance clock
-// and starts the decision's. again is set when an acceptance was taken back, which stops the decision's clock.
+// runFormalReview runs the formal review, with any corrections, and returns its last round. Acceptance stops the acceptance clock and
+// starts the decision clock. again holds options only after an acceptance was taken back; the decision clock is then stopped first.
 func runFormalReview(c Case, again []Option) *round {
 	if len(again) > 0 { // the acceptance was taken back: its period has not begun
 		c.Stop(c.runningClock(admission.DecisionClock))
@@ -165,7 +165,7 @@ func (c admissionCase) startUrgently() (regularised func()) {
 }
 
 // addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
-// ends early. The recorder adds the work and its conditions.
+// ends early. decision only selects the notice's wording. The activity that stores the event adds the work and its conditions.
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.OnAbort(removeFromList)
 	why := "准入"

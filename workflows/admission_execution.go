@@ -78,7 +78,7 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, c.endText())
 }
 
-// runPeriod has the communities that have started report the progress of one period, and waits for the period's end.
+// runPeriod asks each community that has started for its progress report of p, and waits for all reports and p's end, or a revocation.
 func (c admissionCase) runPeriod(p period) {
 	c.run.period = &p
 	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
@@ -87,7 +87,7 @@ func (c admissionCase) runPeriod(p period) {
 	c.waitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
 
-// joinPeriod asks a community that starts during a reporting period for that period's report, and waits for it.
+// joinPeriod asks a community that has just started for the open period's report, and waits for it. Between periods it does nothing.
 func (c admissionCase) joinPeriod(unit string) {
 	p := c.run.period
 	if p == nil || c.today().After(p.end) {

@@ -78,7 +78,7 @@ func (c admissionCase) endUnexecuted() {
 	}
 }
 
-// startHandovers asks each community to confirm its money, and returns when the execution can begin.
+// startHandovers asks each community to confirm that its money has arrived, and blocks until wakeMainLaneIfReady lets execution begin.
 func (c admissionCase) startHandovers() {
 	if c.isOver() || len(c.matter.Communities) == 0 {
 		return
@@ -207,7 +207,7 @@ func (c admissionCase) fundingSubject() string {
 	return fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
 }
 
-// notifyOfUnconfirmed notifies the applicant and the office of the communities that have not confirmed when the work begins.
+// notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not confirmed their money.
 func (c admissionCase) notifyOfUnconfirmed() {
 	names := c.unconfirmedCommunities()
 	if len(names) == 0 || !c.usesNewPath("unconfirmed communities are reported") {

@@ -27,9 +27,9 @@ func newAmendments() amendments {
 		waits: map[string]string{}, parked: map[*lane]func() bool{}}
 }
 
-// OnAmendment registers follow to run each time the amendment stage is made. It runs on the amendment's own lane, after OnAmend's
-// function has applied the new facts. Other lanes continue when follow first waits; the case does not end normally before follow
-// has returned.
+// OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the amendment's own
+// lane, after OnAmend's function has applied the new facts. Other lanes continue when follow first waits. The case does not end
+// normally before follow has returned.
 func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 	c.consequences[stage.Name] = follow
 }
@@ -99,7 +99,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	return nil
 }
 
-// runAmendment asks the decider, and runs the registered consequences if the amendment is made.
+// runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls OnAmendment's function.
 func (c Case) runAmendment(stage procedure.Stage) {
 	defer c.markIdle(c.lane)
 	answer := c.Decide(stage, Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
@@ -117,8 +117,8 @@ func (c Case) runAmendment(stage procedure.Stage) {
 	}
 }
 
-// areOtherLanesIdle reports whether all other lanes wait and none, apart from amendments, is about to wake. A lane between two
-// stages has nothing open, which must not close an amendment.
+// areOtherLanesIdle reports whether all other lanes wait and none, apart from amendments' lanes, is about to wake. runAmendment needs
+// this: a lane between two stages has no open stage, and that must not make an amendment look impossible.
 func (c Case) areOtherLanesIdle() bool {
 	own := 0
 	if c.lane.busy {

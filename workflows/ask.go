@@ -75,7 +75,8 @@ func About(subject string) Option { return func(a *askOptions) { a.subject = sub
 // withFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
 func withFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
 
-// taskText returns what a holder of the round is asked to do.
+// taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a stage that an
+// external system answers, a human holder is told to follow up on that system's answer instead.
 func (r *round) taskText(h procedure.Holder) string {
 	if r.stage.System != "" && h.Role != procedure.Service {
 		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
@@ -130,8 +131,8 @@ type round struct {
 	overtaken string // the reason for closing its tasks when moot ends it; empty: the default
 }
 
-// runRound opens a stage's tasks, waits for the answers while reminders fire, and closes the stage. It returns nil if the case is
-// over, or if the community has been merged (ForCommunity).
+// runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round. It returns nil
+// if the case is over, or if the community has been merged (ForCommunity).
 func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	if c.isOver() {
 		return nil
@@ -195,8 +196,7 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	return r
 }
 
-// applyOperatorReturn makes Return the round's answer if an operator gave it on an added signer's task (前加签), which conclude
-// ignores.
+// applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which r.conclude ignores.
 func (c Case) applyOperatorReturn(r *round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == procedure.Return })
 	if i >= 0 && r.answer != procedure.Return && c.usesNewPath("sent back from an adviser's task") {
@@ -220,7 +220,7 @@ func (c Case) markStep(step string) {
 	}
 }
 
-// openRound resolves the holders and the deadline, and opens the tasks. It reports whether the round has opened.
+// openRound resolves r's holders and deadline, enters the stage and opens the tasks. It returns false where runRound returns nil.
 func (c Case) openRound(r *round, a askOptions) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
@@ -335,8 +335,8 @@ func (r *round) isOverdue(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// fireAlarm records a reminder or escalation for each open task. Unless the stage's Silence is Duty, a red card also closes the
-// tasks as unanswered and drops the holders whose turn has not come.
+// fireAlarm records a reminder for each open task, unless the stage has NoReminders. A red card also closes the tasks as unanswered and
+// drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an urgent case escalates at once.
 func (c Case) fireAlarm(r *round, a procedure.Alarm) {
 	if r.stage.NoReminders && c.usesNewPath("no reminders of an optional stage") {
 		return

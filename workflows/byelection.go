@@ -61,8 +61,8 @@ func (c Case) countMembers(own int64) int64 {
 	return own
 }
 
-// announceVacancy publishes a vacancy, opens a by-election if too few members remain, and returns a text for the case's result.
-// left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on what follows.
+// announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
+// left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
 func (c Case) announceVacancy(community string, left int64, notice func(follows string) procedure.Posted) string {
 	if c.usesNewPath("members left by the record") { // others may have left since the case was filed
 		left = c.countMembers(left)

@@ -82,14 +82,14 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	return c
 }
 
-// acceptCommands registers the update handler.
+// acceptCommands registers the Temporal update handler, with its validator, through which users' commands reach the case.
 func (c Case) acceptCommands(ctx workflow.Context) {
 	c.fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handleUpdate,
 		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
 }
 
-// followClock applies clock signals. It does not block in Receive, which would take a signal away before the command that arrives
-// with it could see it.
+// followClock applies each signal that changes the case time (setClock), until ctx ends. It does not block in Receive, which would take
+// a signal away before the command that arrives with it could see it.
 func (f *caseState) followClock(ctx workflow.Context) {
 	for workflow.Await(ctx, func() bool { return f.clockSignals.Len() > 0 }) == nil {
 		f.receiveClock()
@@ -210,7 +210,7 @@ func (c Case) Settle(w procedure.Waiting) {
 	}
 }
 
-// Phase records that the case entered another phase: from approval to execution.
+// Phase sets the case's state, for example to Executing after the approval, and records the change with text.
 func (c Case) Phase(state procedure.CaseState, text string) {
 	if c.isOver() {
 		return
@@ -219,7 +219,7 @@ func (c Case) Phase(state procedure.CaseState, text string) {
 	c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
 }
 
-// Post publishes a notice, and sets its id and publication time.
+// Post publishes the notice n under a new id, with the current case time as its publication time.
 func (c Case) Post(n procedure.Posted) {
 	if c.isOver() {
 		return
@@ -228,7 +228,7 @@ func (c Case) Post(n procedure.Posted) {
 	c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
 }
 
-// Show publishes a notice with a minimum display period (公示), which is recorded with it.
+// Show publishes the notice n, and records span as its minimum display period (公示). It does not wait for that period.
 func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basis) {
 	if c.isOver() {
 		return
@@ -270,7 +270,7 @@ func (c Case) Approve() {
 	}
 }
 
-// OnAmend registers the function that applies the facts of a corrected application (补正).
+// OnAmend registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
 // applyCorrection replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
@@ -382,8 +382,8 @@ func (c Case) fail(err error) {
 	}
 }
 
-// waitUntil flushes the pending events and blocks until enough is true, the case is over or the case time until (nil: never) has
-// come. It reports whether enough became true. A jump of the demo's clock resets its timer.
+// waitUntil flushes the pending events and blocks until enough is true, the case is over or the case time reaches *until (nil: never).
+// It reports whether enough became true. why labels the timer, which a jump of the demo's clock resets.
 func (c Case) waitUntil(until *time.Time, why string, enough func() bool) bool {
 	for {
 		c.player.noteProgress()

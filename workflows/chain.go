@@ -18,8 +18,8 @@ func One(stage procedure.Stage, opts ...Option) Step {
 	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round { return c.runRound(stage, slices.Concat(opts, again)...) }}
 }
 
-// Side returns a step that runs stages in parallel and waits for all. Its answer is that of the last stage listed, unless one is
-// returned or taken back; so an answer that stops the chain has no effect in the other stages.
+// Side returns a step that runs stages in parallel and waits for all. The first stage that ends in a return or a take-back decides the
+// step. Otherwise the step's answer is that of the last stage listed, so only that stage can stop the chain.
 func Side(stages ...procedure.Stage) Step {
 	return Step{stages, func(c Case, _ []Option) *round {
 		rounds := make([]*round, len(stages))
@@ -127,8 +127,7 @@ func stageNames(steps []Step) []string {
 	return names
 }
 
-// withKeptAnswers returns the option with which a stage is asked again and keeps the answers of round r, except one that was
-// taken back.
+// withKeptAnswers returns the option that asks a stage again and keeps the answers of round r, except one that was taken back.
 func withKeptAnswers(r *round) Option {
 	var kept []*task
 	for _, t := range r.tasks {

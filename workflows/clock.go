@@ -133,7 +133,7 @@ func (c Case) Resume(name string) {
 	c.fail(err)
 }
 
-// Extend lengthens the named clock's period by by (延期). If their time units differ, by is counted from the current deadline.
+// Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the current deadline.
 func (c Case) Extend(name string, by calendar.Period) {
 	k := c.runningClock(name)
 	if k == nil || c.isOver() {
@@ -171,7 +171,7 @@ func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
 	f.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
 }
 
-// pauseClock records the pause of a clock that is not paused yet, and clears its tasks' deadlines. The caller sets held or ordered.
+// pauseClock records k's pause and clears its tasks' deadlines, unless k is paused already. The caller then sets k.held or k.ordered.
 func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
 	if k.isPaused() {
 		return

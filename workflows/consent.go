@@ -106,7 +106,7 @@ func (c consentCase) countRollImports(ctx workflow.Context) {
 	}
 }
 
-// requireReadySince returns requirePollReady(shown) if the case passes the version gate change, and otherwise an empty check.
+// requirePollReadyIfNew returns requirePollReady(shown) if usesNewPath(change) is true, and otherwise an option that refuses nothing.
 func (c consentCase) requireReadySince(change string, shown *time.Time) Option {
 	if !c.usesNewPath(change) {
 		return Provided(nil)
@@ -162,8 +162,7 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 	return c.Close(procedure.Rejected, why)
 }
 
-// prepareRoll has the roll compiled, displayed, its objections answered, and freezes it. Each later version gets a full display
-// period.
+// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts the display.
 func (c consentCase) prepareRoll() {
 	checked := c.usesNewPath(rollChecked)
 	var shown time.Time
@@ -261,8 +260,8 @@ func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	return d
 }
 
-// settleResult counts, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes the final result.
-// counted is the first count, if the organiser has already sent it to the witness.
+// settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
+// the final result. It recounts if the witness or the organiser rejects the count. counted, unless nil, replaces the first count.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	checked := c.usesNewPath(resultChecked)
 	for ; !c.isOver(); counted = nil {
@@ -305,7 +304,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	return t
 }
 
-// showDecision publishes a notice of kind what with a result's display period, without waiting. title is appended to the matter's.
+// showDecision publishes a notice of kind what for a result's display period, without waiting. title is appended to the case's title.
 func (c consentCase) showDecision(what, title, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
@@ -372,7 +371,7 @@ func (c consentCase) finalizeResult() bool {
 	return false
 }
 
-// closeAsNotPassed closes the case with the day after which the same scheme may be voted on again.
+// closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme may be voted on again.
 func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error) {
 	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.filing.Figures)
 	c.fail(err)

@@ -7,8 +7,7 @@ import (
 	"gongzhi/procedure/election/departure"
 )
 
-// Departure is the workflow of the end of a member's office, from the resignation or the judgement to the notice, and to the by-election where
-// one must follow.
+// Departure is the workflow of the end of a member's office, from the resignation or judgement to the notice and any by-election.
 func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter departure.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }

@@ -165,7 +165,7 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	return Move{}, false
 }
 
-// isFinished reports whether the case's workflow has returned for good, and has no signal to send and no command to answer.
+// isFinished reports whether the case's workflow function has returned, not to continue as new, and no signal or reply is left to send.
 func (d *driver) isFinished() bool {
 	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0

@@ -64,7 +64,7 @@ func (d *driver) startCalls() {
 	}
 }
 
-// startRecording starts to write the next batch of events, if the case waits for that or no reply will carry them.
+// startRecording starts to store the next batch of events in the background, if the case awaits that or no command's reply will carry them.
 func (d *driver) startRecording(ctx workflow.Context) {
 	d.senders = len(d.requests)
 	if d.kase.isIdle() {
@@ -110,7 +110,7 @@ func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	return t
 }
 
-// setTimer sets the one Temporal timer to the case's earliest timer, or cancels it. While the case is busy, an earlier one is kept.
+// setTimer sets the one Temporal timer to the case's earliest timer, or cancels it if none lies ahead. A busy case keeps an earlier timer.
 func (d *driver) setTimer(ctx workflow.Context) {
 	first := d.firstTimer()
 	if d.timer != nil {

@@ -19,7 +19,7 @@ type request struct {
 	err     error
 }
 
-// acceptRequests registers the update handler.
+// acceptRequests registers queueRequest and validateRequest as the handler and validator of the Temporal update that carries commands.
 func (d *driver) acceptRequests(ctx workflow.Context) error {
 	options := workflow.UpdateHandlerOptions{Validator: d.validateRequest, Description: "操作"}
 	return workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, d.queueRequest, options)
@@ -103,7 +103,7 @@ func (d *driver) finishRequest(reply procedure.Reply, err error) {
 	r.done = true
 }
 
-// handBackRequests fails all queued updates with CodeContinuing if continues, else CodeRunFailed. Their commands stay pending.
+// handBackRequests fails all queued updates with CodeContinuing if continues, else CodeRunFailed, so that their commands are resent.
 func (d *driver) handBackRequests(ctx workflow.Context, continues bool) {
 	code := record.CodeRunFailed
 	if continues {

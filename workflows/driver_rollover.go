@@ -52,7 +52,7 @@ func (d *driver) wantsNewRun(ctx workflow.Context) bool {
 	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || d.first && len(d.kase.parked) >= manyLanes
 }
 
-// endRun stops taking inputs, and requires all events to be recorded before the next run starts.
+// endRun schedules continue-as-new with next: the driver takes no more inputs, and records all events before the next run starts.
 func (d *driver) endRun(next newRun) {
 	d.nextRun = &next
 	d.barrier = d.kase.seq
@@ -69,7 +69,7 @@ func (d *driver) requeueSignals() {
 	d.signals = append(unread, d.signals...)
 }
 
-// continueAsNew returns the error that starts the next run. That run makes the calls again which have not returned.
+// continueAsNew returns the error that starts the next run from d.nextRun. That run repeats the calls that have not returned.
 func (d *driver) continueAsNew(ctx workflow.Context) error {
 	moves := d.nextRun.moves
 	script, err := Script{Journal: true, Moves: moves, Exact: len(moves) > 0, Pending: d.signals}.Encode()

@@ -183,8 +183,8 @@ func (c electionCase) aboutNominees() Option {
 	return About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
 }
 
-// awaitNominations waits until the last day for nominations that the notice has announced. Meanwhile it keeps a task open for
-// entering further nominations.
+// awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for entering further
+// nominations. It does nothing unless c.matter.Timed is set.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
 	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath("nomination window") {
@@ -253,8 +253,8 @@ func (c electionCase) awaitPartyElection() string {
 	}
 }
 
-// runBallots holds ballots from the n-th on until the committee is elected, and has the result filed. It returns early if turnout
-// is too low, for a new election day. It returns the last result and the ballot number to go on with.
+// runBallots holds ballots from the n-th on until the street accepts a result for its records, and returns that result and its ballot's
+// number. If a new election day is needed, it returns a result in the state ElectionTooFew and the next ballot's number.
 func (c electionCase) runBallots(n int) (procedure.Counted, int) {
 	day, tied := c.matter.Day, false
 	for kind := count.First; !c.isOver(); n++ {
@@ -318,8 +318,8 @@ func (c electionCase) reviewResult() procedure.Answer {
 	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))
 }
 
-// arrangeNextBallot has another ballot's day set, and publishes it. The task's period counts from election day; only older
-// histories use last. short allows further nominations first. It returns false if a withdrawal outdates the last result meanwhile.
+// arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
+// With short (too few candidates) the task also offers further nominations. last, the previous ballot's day, serves only old histories.
 func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	if last != c.matter.Day && c.usesNewPath("another ballot is due from the election day") {
 		last = c.matter.Day

@@ -56,7 +56,7 @@ func (b *boxState) applyDecision(c Case) {
 		count.Deciding{Number: c.filing.Case, N: b.ballot.N, Decision: d.Decision, Figures: c.filing.Figures, AsOf: c.asOf})
 }
 
-// beginBallot notes that a ballot is in progress, and returns the function that ends it.
+// beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the function that ends it.
 func (b *boxState) beginBallot(n int, day calendar.Date) (end func()) {
 	b.ballot = count.Ballot{N: n, Day: day}
 	if b.ended.N == n {

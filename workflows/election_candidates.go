@@ -68,7 +68,7 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 	return c.reviseResult(day), b.counted, b.kind
 }
 
-// reviseResult evaluates the last ballot for the remaining candidates, and publishes the result if it has changed.
+// reviseResult evaluates the last counted ballot again for the remaining candidates, returns the result, and publishes it if it changed.
 func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 	if c.isOver() {
 		return procedure.Counted{}

@@ -95,7 +95,7 @@ func (c electionCase) publishArrangements() {
 	c.poll.arranged = true
 }
 
-// askForProxies asks for the list of proxy voters until moved is true. If there are none, the task also ends on election day.
+// askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.usesNewPath("proxies end at the poll") {
 		return c.decideByPlan(election.Proxies, Until(moved))
@@ -110,8 +110,8 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 	return answer
 }
 
-// awaitNextBallot waits for the day of another ballot. Candidates may withdraw until then, except from a vote that settles equal votes.
-// It returns false when the further nomination after a withdrawal took until after the day.
+// awaitNextBallot waits for the next ballot's day, and reports whether the preparations ended in time for it (see awaitPoll).
+// Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	what := election.WaitPolling
 	if c.usesNewPath("wait for another ballot") {
@@ -131,8 +131,8 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	return inTime
 }
 
-// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what names the wait. It
-// returns false if they outlast the day, or the day began with too few candidates and the rules then forbid the vote.
+// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the wait's code. It returns
+// false if the preparations outlast the day, or if the day began with too few candidates and the rules then forbid the vote.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	for again := true; again && !c.isOver() && !c.isResultOutdated(); {
 		dayMoved := c.watchDayMoves()

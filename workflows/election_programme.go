@@ -68,7 +68,7 @@ func (c Case) summarizeElections(matter programme.Facts, opened []*procedure.Chi
 	return result
 }
 
-// openElections opens the elections that are not open yet. It returns all that are open, and how many could not be opened.
+// openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how many were refused.
 func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, failed int) {
 	for _, community := range matter.Communities {
 		var first string

@@ -22,7 +22,7 @@ func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
 	return c.countBallot(n, kind, c.today())
 }
 
-// prepareRepeat takes a repeated election from the step that its ruling names to the list of candidates.
+// prepareRepeat runs a repeated election's steps, from the one that its ruling names until the final list of candidates is published.
 func (c electionCase) prepareRepeat() {
 	r := *c.matter.Repeat
 	if r.From == electing.FromCommittee {

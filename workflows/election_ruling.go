@@ -119,7 +119,7 @@ func (c rulingCase) carryOutAnnulment() string {
 	}
 }
 
-// ElectionPostponement is the workflow in which the district approves a later 换届, and the running elections follow.
+// ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running elections get new days.
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter ruling.Postponing
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }

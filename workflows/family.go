@@ -102,8 +102,8 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	return child
 }
 
-// Repeat submits this case's last answer that came with a form to a stage of a child too, in the name of by. It returns why the
-// child refused it, or "". A zero by means the user who gave that answer.
+// Repeat copies this case's last answer that had a form, and submits it as the answer to the child's stage, in the name of by. It returns
+// why the child refused it, or "". A zero by means the user who gave the original answer.
 func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
 	if c.isOver() {
 		return ""
@@ -222,8 +222,8 @@ func (c Case) linkFiledCase(j procedure.Joining) {
 	c.emit(c.ctx, procedure.ChildOpened, j.By, "", child)
 }
 
-// Join registers this case as a child of the case that it was filed about, such as a 质疑 with its purchase. holds puts that case
-// on hold; a later call can release it. The signal is ignored if that case has ended.
+// Join registers this case as a child of the case that it was filed about, as a challenge (质疑) is about a purchase. holds puts that case
+// on hold; a later call can release it. The signal is ignored if that case has ended. Join is unrelated to joined cases (并案).
 func (c Case) Join(holds bool) {
 	if c.isOver() || c.filing.Parent == nil {
 		return

@@ -182,7 +182,7 @@ func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
 	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow("flow-silence")
 }
 
-// stopLineClock stops the clock of a stage that is cancelled by a take-back or a migration.
+// stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration cancels the stage.
 func (c flowCase) stopLineClock(line flow.Line) { c.Stop(c.runningClock(line.Name)) }
 
 func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) procedure.Stage {

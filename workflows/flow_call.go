@@ -26,8 +26,8 @@ type systemCall struct {
 
 func (s *systemCall) isDelivered() bool { return s.ended && s.failure == "" }
 
-// callSystem sends the fields of a line to another system. If the first attempts fail, a post gets a task while the attempts go on. The line
-// ends when the call arrives, or the post says that it is not needed any more.
+// callSystem sends a line's fields to another system. If the first attempts fail, a post gets a task while the attempts go on. It
+// blocks until the call is delivered, the post skips the call, or the case or lane ends.
 func (c flowCase) callSystem(line flow.Line) {
 	c.rounds[line.Name]++
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)

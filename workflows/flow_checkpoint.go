@@ -86,7 +86,7 @@ func (c flowCase) hasTooManyLanesToRecover() bool {
 	return len(c.frames.active) > maxSearchableWalks && !c.player.isPlaying() && c.ctx.Value(earlierRunKey{}) != nil
 }
 
-// prepareUnjournalledEnd waits until a run without a journal has recorded all events, and reports whether it can save a checkpoint.
+// prepareUnjournalledEnd records the events of a run without a journal, awaits its handlers, and reports whether it can save a checkpoint.
 func (c flowCase) prepareUnjournalledEnd() bool {
 	info := workflow.GetInfo(c.ctx)
 	length := info.GetCurrentHistoryLength()
@@ -100,8 +100,8 @@ func (c flowCase) prepareUnjournalledEnd() bool {
 	return c.recorded == c.seq && c.canSave()
 }
 
-// canSave reports whether a checkpoint can be saved now: the case is idle, and every lane waits for a stage or a date. A display, a
-// linked or joined case and a call to another system cannot be saved.
+// canSave reports whether a checkpoint can be saved now: the case is idle, and every lane waits for a stage or a date. It is false while
+// a lane waits for a notice's display period, a child case, a lead case (并案) or a call to another system.
 func (c flowCase) canSave() bool {
 	if c.isOver() || c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating || len(c.frames.active) == 0 {
 		return false

@@ -38,10 +38,10 @@ func (c flowCase) framesWithin(f *frame) []*frame {
 	return within
 }
 
-func (f *frame) line() flow.Line     { return f.list[f.Walk.At] }
-func (f *frame) values() flow.Values { return f.form.With(f.Walk.Known...) }
+func (f *frame) line() flow.Line     { return f.list[f.Walk.At] }            // the current line
+func (f *frame) values() flow.Values { return f.form.With(f.Walk.Known...) } // the form's values and those set by earlier lines
 
-// frames are the walks in progress. The first is that of the whole order.
+// frames holds the frames that are being run, and counts those begun. The first active frame runs the definition's top-level lines.
 type frames struct {
 	active []*frame
 	begun  int

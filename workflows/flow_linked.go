@@ -63,8 +63,8 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	}
 }
 
-// askToFile runs a stage whose holder files a child or ends this case with the result givenUp. It reports whether the child is to be filed,
-// and notes in sub by whom.
+// askToFile runs a stage that asks its holder to file the child sub, and reports whether the holder agreed; it sets sub.By and
+// sub.Answered. If the holder gives up, this case is terminated with the result text givenUp. subject is the task's subject.
 func (c flowCase) askToFile(stage procedure.Stage, sub *Subcase, subject, givenUp string) bool {
 	typed := stage.Options[0].Opens != nil
 	if typed {

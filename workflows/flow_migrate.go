@@ -134,8 +134,8 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 	}
 }
 
-// migrate returns the step at its position in the new version of its list. It returns the zero step, which cannot be taken back,
-// unless the step still leads straight to the current line.
+// migrate returns s with its position in list, the new version of its lines; w is the migrated walk. Unless s's stage is the last entry
+// of w.Path, it returns the zero step, which cannot be taken back.
 func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 	n := len(w.Path) - 1
 	if s.round == nil || n < 0 || list[w.Path[n].At].Name != s.round.stage.Name {

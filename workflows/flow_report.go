@@ -136,7 +136,7 @@ func (c Case) notifyFollowers(change procedure.JoinChange) {
 	}
 }
 
-// closeJoins notifies the joined cases of this case's end. A case that joined too late to be recorded is released.
+// closeJoins signals joined cases (并案) to complete if state is Completed, else to go on alone. Joins not yet recorded are released.
 func (c Case) closeJoins(state procedure.CaseState) {
 	if c.joinNews == nil {
 		return
@@ -153,7 +153,7 @@ func (c Case) closeJoins(state procedure.CaseState) {
 	}
 }
 
-// escalateAtOnce reports an emergency to the superior when its period runs out, not on the next working day.
+// escalateAtOnce records the escalation of the late task t to its superior now, if it has one. Emergencies do not wait a working day.
 func (c Case) escalateAtOnce(t *task) {
 	if p, concerned := c.reminderFor(t, procedure.RungEscalate); concerned && p.To != nil {
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)

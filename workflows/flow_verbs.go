@@ -201,7 +201,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	return result
 }
 
-// beginPeriod waits for the end of the current period of an `every` line, and returns the frame for the lines that follow each period.
+// awaitPeriodEnd waits until the current period of an `every` line ends, and returns a registered frame for the line's body.
 func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
 	f := c.frame
 	if f.restored {

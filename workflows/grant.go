@@ -70,7 +70,7 @@ func (c grantCase) onLane(k Case) grantCase {
 	return c
 }
 
-// postNotice publishes the notice with the code what. The call for projects also sets c.abortNotice, and its result clears it.
+// postNotice publishes the notice with the code what. NoticeCall also sets c.abortNotice; NoticeResult and NoticeNobody clear it.
 func (c grantCase) postNotice(what string) {
 	if c.isOver() {
 		return
@@ -142,8 +142,8 @@ func (c grantCase) selectProjects() bool {
 	return false
 }
 
-// reviewProposals has the proposals scored, and the list drawn up and decided. A review that is repeated needs a new list, also when the matter was
-// to come straight back to the head (直达).
+// reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a repeated review
+// the list is drawn up again, even if the case was to return straight to the street's head (直达).
 func (c grantCase) reviewProposals() procedure.Answer {
 	stale := false // the list is older than the review
 	step := func(s procedure.Stage, outdates bool) Step {

@@ -87,7 +87,7 @@ func (c projectCase) runMidtermReview() bool {
 	return answer == procedure.Agree
 }
 
-// runAcceptance waits for the project's end, hears the communities, and has it accepted. Refused items are reworked or deducted.
+// runAcceptance waits for the project's end, then runs the communities' opinion and the acceptance. Refused items are reworked or deducted.
 func (c projectCase) runAcceptance() {
 	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
 	c.decideUnlessTerminated(project.Opinion)

@@ -58,7 +58,7 @@ func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedu
 	return c.buildReply(c.storeReceipt(r)), nil
 }
 
-// asHandler returns a Case with the same state, ctx and an empty lane, for the coroutine that handles a command.
+// asHandler returns a Case for the coroutine that handles a command. It shares c's state, runs on ctx and has a new, empty lane.
 func (c Case) asHandler(ctx workflow.Context) Case {
 	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 }
@@ -83,7 +83,7 @@ func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	return r, err
 }
 
-// awaitTurn waits until earlier commands and timers have had their effects. The driver of a journalled case has done that already.
+// awaitTurn waits until the case is idle and no other command is being applied. In a journalled case the driver has already waited.
 func (c Case) awaitTurn() {
 	free := func() bool { return c.carriers == 0 && c.isIdle() }
 	if free() {

@@ -86,7 +86,7 @@ func (c Case) urge(cmd procedure.Command) {
 	}
 }
 
-// checkPrecondition refuses an answer if the round's precondition fails or cmd became invalid meanwhile. Helpers and signers are exempt.
+// checkPrecondition refuses an answer if the round's precondition fails or cmd became invalid. Delegates and added signers are exempt.
 func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
@@ -133,7 +133,7 @@ func (c Case) addSigner(t *task, cmd procedure.Command) {
 	}
 }
 
-// blockTask makes a task wait for an extra signer before it, or for its parent.
+// blockTask marks t as blocked, and records that it waits for a signer added before it or, if t was added after a task, for that task.
 func (c Case) blockTask(t *task) {
 	t.state = taskBlocked
 	kind := addedBefore

@@ -65,7 +65,7 @@ func (j *journal) replay(ctx workflow.Context, m Move) {
 	j.replaying = false
 }
 
-// apply stores a move, feeds it to the case and waits until all coroutines block. The first resulting event gets the unattached moves.
+// apply stores a move, feeds it to the case and waits until all coroutines block. If events result, the first gets j.takeInputs().
 func (j *journal) apply(ctx workflow.Context, m Move) {
 	before := j.lastSeq()
 	j.moves = append(j.moves, m)
@@ -129,8 +129,8 @@ func (j *journal) startCommand(cmd procedure.Command) {
 	})
 }
 
-// takeInputs returns the moves that are not yet attached to an event, and marks them as attached. It replaces commands by their
-// ids and omits the definition's text, which the store already has.
+// takeInputs returns the moves that no event carries yet, with commands replaced by their ids, and marks them as attached. The first
+// inputs after a checkpoint also hold that checkpoint, without the definition's text, which the store already has.
 func (j *journal) takeInputs() *procedure.Inputs {
 	moves := slices.Clone(j.moves[j.attached:])
 	for i, m := range moves {
@@ -168,7 +168,7 @@ func (j *journal) isNew(ctx workflow.Context, change string) bool {
 	return isNew
 }
 
-// computeOnce computes a value once and records it, so that the computation can change without breaking a replay.
+// computeOnce stores compute's result in into and records it. A replay reads the recorded value, so compute may change between releases.
 func (c Case) computeOnce(compute func() any, into any) error {
 	record := func(into any) error {
 		return workflow.SideEffect(c.ctx, func(workflow.Context) any { return compute() }).Get(into)
@@ -200,7 +200,7 @@ func (j *journal) checkpoint() *procedure.Filing {
 	return j.kase.continued
 }
 
-// fatalError returns why the case cannot go on: a move could not be applied, or the workflow has failed.
+// fatalError returns why the case cannot go on (a move was not applied, or the workflow failed), or nil. A cancellation is not fatal.
 func (j *journal) fatalError() error {
 	switch {
 	case j.err != nil:

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// PublishList publishes a new version of the district's task list (清单) with a notice, unless changes is empty. It drops changes
-// to items that have left the list meanwhile, and the notice says so after the reason why.
+// PublishList publishes a new version of the district's task list (清单) and a notice with the reason why, unless changes is empty. It
+// drops changes to items that have left the list meanwhile, and appends those items' numbers to why.
 func (c Case) PublishList(why string, changes []procedure.ListChange) {
 	if c.isOver() || len(changes) == 0 {
 		return

@@ -90,8 +90,8 @@ func (k *clock) inheritDelay(to procedure.Holder) {
 	}
 }
 
-// startHolderDeadline marks a task as manned, and gives it its own deadline if the stage's has passed. It returns that deadline,
-// or nil if nothing changed.
+// startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's own deadline: the
+// end of today, or the deadline that this holder has already missed. It returns nil if the stage's deadline still applies.
 func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
 	now := f.now(ctx)
 	t.unmanned = false
@@ -110,7 +110,7 @@ func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedur
 	return t.ownDeadlinePayload()
 }
 
-// resumeTask marks a task as one that its holder can act on again, after it was blocked or vacant. If the stage's deadline has passed
+// resumeTask clears t.unmanned after the task was blocked or vacant; it does not change t.state. If the stage's deadline has passed
 // meanwhile, it records the holder's own deadline.
 func (c Case) resumeTask(t *task) {
 	if p := c.startHolderDeadline(c.ctx, t); p != nil {
@@ -172,7 +172,7 @@ func (c Case) superiorOf(t *task) *procedure.Holder {
 	return t.round.superior
 }
 
-// fireOwnAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
+// fireOwnAlarm records the pending alarm of t's own deadline: a red card or an escalation. After a red card it schedules the escalation.
 func (c Case) fireOwnAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}

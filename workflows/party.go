@@ -82,8 +82,8 @@ func (c Case) findPartyCandidates(matter *party.Facts) {
 	}
 }
 
-// vetPartyCandidates asks all departments at the same time. The first objection asks for a new list at once; the other departments can answer until
-// that has been submitted. It reports whether all have agreed, and whether the list has been replaced.
+// vetPartyCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
+// replaced. The first objection opens the task for a new list; the other departments can answer until that list is submitted.
 func (c Case) vetPartyCandidates(departments []string) (fit, replaced bool) {
 	fit = true
 	c.Each(departments, func(k Case, unit string) {

@@ -184,7 +184,7 @@ func (p *player) awaitAllBlocked(ctx workflow.Context) {
 	}
 }
 
-// deliver passes a move to the case: a call's result, a fired timer, a signal or a command. It sets p.err if nothing waits for it.
+// deliver passes a move to the case: a call's result, a timer, a signal or a command. An unawaited move or refused command sets p.err.
 func (p *player) deliver(ctx workflow.Context, m Move) {
 	p.blocked.Now = m.At
 	call := slices.IndexFunc(p.blocked.Calls, func(c *Call) bool { return c.ID == m.Call })
@@ -221,7 +221,7 @@ func (p *player) goLive(ctx workflow.Context) {
 	p.kase.acceptCommands(ctx)
 }
 
-// makeCall runs c in Temporal or, in a played workflow, waits for the move with its result.
+// makeCall runs c in Temporal or, while the case gets its inputs as moves, waits for the move that answers c. It fills in result.
 func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	if !p.isPlaying() {
 		return c.run(ctx, result)

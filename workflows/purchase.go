@@ -186,8 +186,8 @@ func (c purchaseCase) runInvitationStage() {
 	}
 }
 
-// awaitOffers waits until offers close. Meanwhile it publishes changes of the documents, which may postpone that, and passes them
-// to the lots. A sole-source purchase (单一来源) first hears objections; the result is false if one is upheld or a ruling intervenes.
+// awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and passes them to the
+// lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that stage does not end with Agree.
 func (c purchaseCase) awaitOffers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {

@@ -16,8 +16,8 @@ func (c purchaseCase) registerCorrectionNotices() {
 	})
 }
 
-// rectify has the items refused at an acceptance reworked; part names the milestone. It ends early on a termination, or a
-// correction that leaves none refused.
+// rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while a remedy holds
+// the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
 func (c purchaseCase) rectify(part Option) {
 	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
 	for !moot() && c.awaitRemedies() {

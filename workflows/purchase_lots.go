@@ -24,8 +24,8 @@ func (c purchaseCase) isRepeatingParent() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
 
-// runLots opens the lots of a published purchase, and passes on to them its corrections, until offers close, and its remedies. It
-// closes the case when all lots have ended.
+// runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers close, and its remedies
+// throughout. The first award of a lot makes the case irrevocable. It closes the case when all lots have ended.
 func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
@@ -74,8 +74,8 @@ func isRunningLot(child *procedure.Child) bool {
 	return child.Kind == purchase.Kind && child.Outcome == nil
 }
 
-// passToLots submits this case's last answer to a stage to every lot too. If some lots refuse it, the buyer is asked to retry or to
-// skip them.
+// passToLots calls passToLot for every lot, so that each gets this case's last answer as its own answer to stage, in the name of by.
+// If some lots refuse the answer, the buyer is asked to retry or to skip them.
 func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	var left []int
 	for n := 1; n <= c.matter.Lots; n++ {
@@ -96,8 +96,8 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	}
 }
 
-// passToLot submits this case's last answer to lot n too, and returns why that was refused, or "". For the invitation stage it
-// opens the lot's case first.
+// passToLot submits this case's last answer to the stage of lot n, and returns why that was refused, or "". It skips a lot that is
+// missing or has ended. For the invitation stage it opens the lot's case first.
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
 	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {
@@ -112,7 +112,7 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 	return c.Repeat(lot, stage, by)
 }
 
-// childApplicant returns in whose name a child is filed: the clerk who has just answered, or else this case's applicant.
+// childApplicant returns in whose name a child is filed: answerer if it has the applicant's role and is no deputy, else the applicant.
 func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
 	if answerer.Role == c.filing.Initiator.Role && answerer.For == "" {
 		return answerer

@@ -126,7 +126,7 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 	return c.Close(procedure.Refused, result)
 }
 
-// suspendPurchase puts the purchase on hold until the decision, and thirty days at most.
+// suspendPurchase puts the purchase on hold until this complaint ends, at most for the figure "suspension" (thirty days). It does not wait.
 func (c remedyCase) suspendPurchase() {
 	c.Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}

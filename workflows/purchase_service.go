@@ -8,9 +8,8 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// performContract has a signed contract published and filed, and runs its service from the first day. It reports false when an upheld
-// remedy cancels the contract before that day. Neither these duties nor the return of deposits hold up the service: only the archive
-// waits for them.
+// performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs the service from
+// its first day. It returns when all are done, with false if the case is over or an upheld remedy cancels the contract before that day.
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	if purchase.UnderProcurementLaw(c.matter.Channel) {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// signAndPerformContract waits out the challenge or display period, has the contract signed, stops the signing clock period, and
+// signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
 // calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
 func (c purchaseCase) signAndPerformContract(period *clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
@@ -49,7 +49,7 @@ func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Opt
 	return []Option{DueOn(c.notBeforeToday(c.deadlineFrom(day.Start(), s.Title, period).Day))}
 }
 
-// challengeDeadline returns the end of the period for challenging the result, which counts from the end of the notice.
+// challengeDeadline returns the end of the period for challenging the result, counted from the end of a result notice that begins now.
 func (c purchaseCase) challengeDeadline() time.Time {
 	if c.isOver() {
 		return time.Time{}
@@ -73,7 +73,7 @@ func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...Option) p
 	return procedure.NoAnswer
 }
 
-// awaitUnlessOverruled waits until moment. It returns early if a ruling sends the purchase back, or moved (optional) is true.
+// awaitUnlessOverruled waits until moment, and while a remedy holds the purchase. A ruling, or moved (optional) being true, ends it early.
 func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
 	other := func() bool { return moved != nil && moved() }
 	for c.awaitRemedies() && !other() && moment.After(c.now(c.ctx)) {

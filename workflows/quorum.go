@@ -51,7 +51,8 @@ func (r *round) isResultCertain() bool {
 	return v.hasPassed() || v.hasFailed()
 }
 
-// concludeCount sets the answer of a round with a quorum. Silence is neither consent nor refusal.
+// concludeCount sets r.text to the tally, and r.answer to the first agreeing answer if the quorum is met, to Silent if the count is
+// undecided and a task has lapsed, and otherwise to Object. It leaves returned rounds and undecided cancelled ones unchanged.
 func (r *round) concludeCount() {
 	v := r.countVotes()
 	switch {

@@ -48,7 +48,7 @@ func (c Case) recomputeLegacyClock(k *clock) {
 	}
 }
 
-// recomputeClock recomputes a deadline by the current calendar, and records and reports whether its day moved. A fixed day stays.
+// recomputeClock recomputes k's deadline and alarms by the current calendar, unless k is fixed. It records and reports a changed last day.
 func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (moved bool, err error) {
 	if k.fixed {
 		return false, nil
@@ -80,8 +80,8 @@ func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (move
 	return true, nil
 }
 
-// redateAll applies ActRedate: it recomputes every running deadline of the case by the current calendar. It returns a refusal if no
-// day has moved.
+// redateAll applies ActRedate: it recomputes every deadline that is not stopped, paused or fixed by the current calendar. It returns a
+// refusal if no last day has moved.
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {

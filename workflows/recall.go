@@ -57,8 +57,8 @@ func (c recallCase) verifyPetition() procedure.Answer {
 		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
-// callVote has the committee call the vote, or the street if the committee is late or its chair is concerned. It reports whether
-// the street did.
+// callVote asks the committee to call the recall vote. It asks the street instead, and returns true, if the committee does not call the
+// vote in time or its chair is to be recalled.
 func (c recallCase) callVote() (street bool) {
 	if !c.matter.Chief && c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit {
 		return false
@@ -71,7 +71,8 @@ func (c recallCase) callVote() (street bool) {
 	return true
 }
 
-// holdVote holds the recall vote until no more papers come back than were issued. It calls again to announce each repeat's day.
+// holdVote holds the recall vote and returns its result. While more papers come back than were issued, it has a new day set, calls the
+// function again to announce that day, and repeats the vote.
 func (c recallCase) holdVote(again func()) procedure.Counted {
 	t := c.awaitAndHoldBallot(1, count.Recall, c.matter.Day)
 	for n := 2; t.Next == rules.NextAnew; n++ {

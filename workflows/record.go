@@ -74,7 +74,7 @@ func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bo
 	return batch, false
 }
 
-// writeBatch stores a batch and marks it as recorded, unless the store reports earlier events as missing. reserve is from nextBatch.
+// writeBatch stores a batch and marks it as recorded, unless the store lacks earlier events (missing). reserve: nextBatch skipped some.
 func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, reserve bool) (missing bool, err error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this

@@ -66,7 +66,7 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 	return procedure.Outcome{}, c.continueWith(next)
 }
 
-// continueWith ends this run of the case, and returns the error that starts the next.
+// continueWith makes this run drop all further events, and returns the continue-as-new error that starts a run with the filing next.
 func (c Case) continueWith(next procedure.Filing) error {
 	next.Clock = c.clock
 	c.continued = &next

@@ -164,7 +164,7 @@ func (k *clock) save() *savedClock {
 	return s
 }
 
-// restoreRounds opens the rounds that the previous run has passed on, without an event. The caller gives each a lane and finishes it.
+// restoreRounds rebuilds the rounds that saveRounds encoded, without an event. The caller gives each a lane and waits for its answer.
 func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
 	if len(encoded) == 0 {
 		return nil

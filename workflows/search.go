@@ -26,7 +26,7 @@ func (f *caseState) updateSearchIndex(ctx workflow.Context) {
 	}
 }
 
-// upsertIndex upserts the search attributes of an idle case if they have changed.
+// upsertIndex upserts the case's search attributes if they have changed. It skips a busy case, and one that was started without any.
 func (f *caseState) upsertIndex(ctx workflow.Context) {
 	if f.busyLanes > 0 || !f.searched {
 		return

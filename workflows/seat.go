@@ -55,8 +55,8 @@ func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
 	c.openMissingSeat(r, "")
 }
 
-// openSeatTask opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
-// once, never a silent pass.
+// openSeatTask opens the task for s's holder or, after a recusal, for the substitute post. If nobody can act on the task, it is marked
+// as unmanned, which raises an incident; it is never skipped.
 func (c Case) openSeatTask(r *round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {

@@ -28,7 +28,7 @@ func (i *inbox) Len() int {
 	return i.channel.Len()
 }
 
-// ReceiveAsync takes the next signal if there is one.
+// ReceiveAsync removes the next signal, if any, decodes it into into, and reports whether it did. An undecodable signal is dropped.
 func (i *inbox) ReceiveAsync(into any) bool {
 	if !i.player.isPlaying() {
 		return i.channel.ReceiveAsync(into)

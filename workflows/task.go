@@ -37,8 +37,8 @@ type task struct {
 	recused *procedure.Recused
 	holder  procedure.Holder
 	owner   *procedure.Holder // the delegating holder, while a helper has it (委派)
-	added   string
-	parent  *task
+	added   string            // addedBefore or addedAfter for an added signer; otherwise ""
+	parent  *task             // the task to which this signer was added
 	state   taskState
 	read    map[string]bool
 	urges   []time.Time
@@ -69,7 +69,7 @@ func (t *task) label() string {
 // isLive reports whether the task is open or blocked.
 func (t *task) isLive() bool { return t.state == taskOpen || t.state == taskBlocked }
 
-// mustWait reports whether a blocked task still waits: for an extra signer before it, or, if it was added after, for its parent.
+// mustWait reports whether t still waits for a signer added before it or, if t was added after a task, for that task's answer.
 func (t *task) mustWait(r *round) bool {
 	if t.added == addedAfter && t.parent.state != taskDone {
 		return true

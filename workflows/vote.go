@@ -67,8 +67,8 @@ type voteOptions struct {
 	lateEntry bool             // the entry goes on after the close even if no ballot waits for its second entry
 }
 
-// Vote opens the voting window, waits for its end, extends it once where the notice says so, and closes it. Ballots never pass through the workflow:
-// the history of a vote is as long for ten ballots as for a million. It reports whether paper ballots can still be entered.
+// Vote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and closes it. It reports
+// whether paper ballots can still be entered. Ballots never pass through the workflow, so their number does not lengthen its history.
 func (c Case) Vote(v voteOptions) (entering bool) {
 	k, opens := c.startVotingClock(v)
 	if k == nil {
@@ -94,8 +94,8 @@ func (c Case) Vote(v voteOptions) (entering bool) {
 	return entering
 }
 
-// startVotingClock starts the clock of a vote, and returns it with the opening time. It uses the notice's dates unless they have
-// passed; then the window counts from now, and is announced.
+// startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses the notice's
+// dates; without dates the window counts from now. If the dates have passed, it also counts from now, and a correction is posted.
 func (c Case) startVotingClock(v voteOptions) (*clock, time.Time) {
 	if c.isOver() {
 		return nil, time.Time{}

@@ -91,7 +91,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	return f.plant.Start()
 }
 
-// set adds x to the injected faults, or removes it.
+// set adds x to the injected faults if on is true, and otherwise removes it. Removing a Notice fault also clears f.seen for its case.
 func (f *Faults) set(x server.Fault, on bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Interceptor returns the interceptor that injects the faults Record and Code. It must come after the one that records failures.
+// Interceptor returns the worker interceptor that injects the faults Record and Code. List it after worker.NewFaultRecorder's.
 func (f *Faults) Interceptor() interceptor.WorkerInterceptor { return &faultInterceptor{faults: f} }
 
 type faultInterceptor struct {

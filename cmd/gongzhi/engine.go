@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/installation/config"
 )
 
-// startEngine starts the embedded engine of a data folder. stop(true) also removes the engine's file if this start has created it: an
-// empty engine must not take the place to which the operator may still restore the right one.
+// startEngine starts the embedded engine of a data folder, and refuses a damaged engine file. stop stops the engine; stop(true) also
+// deletes the file if this start has created it, so that no empty engine lies where the operator may still restore the right one.
 func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedded.Server, stop func(unwanted bool) error, err error) {
 	file := filepath.Join(dir, "temporal.db")
 	_, err = os.Stat(file)

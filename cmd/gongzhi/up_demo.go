@@ -25,8 +25,8 @@ func parseStart(text string) (time.Time, error) {
 	return time.Parse(time.RFC3339, text)
 }
 
-// prepareDemo marks the database as a demonstration or, with --empty, a training district, sets u.use and u.playing, and returns the
-// settings of that use. A folder keeps the use of its first start, whatever the flags say later.
+// prepareDemo marks the database as a demonstration or, with --empty, as a training district; a database keeps its first mark. It
+// stores the mark in u.use, sets u.playing if past cases are to be created (--past), and returns the matching app.Demo settings.
 func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, err error) {
 	at, err := parseStart(u.now)
 	if err != nil {

@@ -10,8 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// OfficersOf returns the posts of the three separated roles (administrator, operator, auditor) that cover an area on
-// a day. With an empty day it returns all that ever did.
+// OfficersOf returns the administrator, operator and auditor posts that cover an area on a day or, if day is empty, that ever did.
 func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]record.Post, error) {
 	posts, err := dir.Reader.Officers(ctx, day, procedure.SeparatedRoles()...)
 	if err != nil {
@@ -33,8 +32,8 @@ func (dir *Directory) DutiesSeparated(ctx context.Context, area string) (bool, e
 	return true, err
 }
 
-// RequireCityAdmin refuses a district administrator's change to settings that all districts share, if the city has an
-// administrator.
+// RequireCityAdmin guards the settings that all districts share. It refuses a session whose active post is in a district, unless the
+// city above that district has no administrator today. It does not check the session's role.
 func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	if From(ctx).District == "" {
 		return nil

@@ -14,8 +14,8 @@ import (
 // record.Control) that gave that person access. The chain is empty for the account's holder.
 type Controllers map[string][]record.Control
 
-// ControllersOf returns the holder of act's account and everybody who could use it at that time, through creating or resetting it
-// or another account (see record.Control). It ignores the controls for which IsTrusted is true in area.
+// ControllersOf returns the holder of act's account and all who could use it at act.At (zero means now), because they created or reset
+// it, directly or through another account (see record.Control). It ignores the controls for which IsTrusted is true in area.
 func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
 	controls, err := dir.Reader.Controls(ctx, act.User)
 	if err != nil {
@@ -50,7 +50,8 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	return found
 }
 
-// IsTrusted reports whether two-person checks in area ignore c, because the account is of a first administrator, operator or auditor.
+// IsTrusted reports whether two-person checks in area ignore the control c. They do if c.Anchor covers area, which means that the
+// controlled account is that of a first administrator, operator or auditor there.
 func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }

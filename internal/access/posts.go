@@ -89,7 +89,7 @@ func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 	return q
 }
 
-// ForCase returns a copy of p whose usable posts are only those that see a case; its scope is unchanged. If no post sees the
+// ForCase returns p with only those posts usable that see a case; its scope is unchanged, and it refuses nobody. If no post sees the
 // case, the user sees it by name or as a deputy, if at all, and only the post with the fewest rights stays usable.
 func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
 	if len(p.usable) < 2 || p.kase.Number == number {

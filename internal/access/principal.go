@@ -24,7 +24,7 @@ type Principal struct {
 	TokenHolders []Account
 	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
-	issuer string       // the login of who issued a service account's token; empty for its responsible person
+	issuer string       // the login of the issuer of a service account's token; empty if the responsible person issued it
 	usable []assignment // see Usable
 	kase   record.Case  // the case to which ForCase has narrowed the usable posts
 	units  record.Tree

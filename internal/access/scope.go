@@ -84,7 +84,7 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	return x
 }
 
-// exclusionsOf picks from x the complaints that are hidden from the user in one post. A community's post sees those assigned to it.
+// exclusionsOf returns the list in x that applies to post. The list of a community's post does not hide complaints assigned to the post.
 func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
 	switch {
 	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):
@@ -110,7 +110,8 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	return s
 }
 
-// WidenGrant returns g plus a post's tasks and, unless its role reads only its own cases, its subtree (for DistrictRoles, the district).
+// WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles, of the district).
+// A role that reads only its own cases gets no subtree.
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if post.Role.ReadsOwnCasesOnly() {

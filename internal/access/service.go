@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// ServicePrincipal returns the principal of a service account, or nil if it is disabled. It sees the cases that name it, and with
-// record.ScopeRead those of its subtree, except complaints about its own unit. It sees nothing through its role, which other systems share.
+// ServicePrincipal returns a service account's principal, or nil if the account is disabled. The principal sees the cases that name it
+// and, with record.ScopeRead, its subtree except complaints about its own unit. Its role, which other systems share, grants nothing.
 func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Principal, error) {
 	return dir.newServicePrincipal(ctx, code, "")
 }

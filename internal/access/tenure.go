@@ -36,12 +36,12 @@ func (p *Principal) Tenure() Tenure {
 	return t
 }
 
-// WorksIn reports whether the person holds any post in a unit.
+// WorksIn reports whether the person holds any post today in a unit, or in the unit into which it was merged.
 func (t Tenure) WorksIn(unit string) bool {
 	return t.Holds(unit, func(procedure.Role) bool { return true })
 }
 
-// Holds reports whether the person holds a post with a matching role in a unit.
+// Holds reports whether the person holds a post with a matching role today in a unit, or in the unit into which it was merged.
 func (t Tenure) Holds(unit string, match func(procedure.Role) bool) bool {
 	return slices.ContainsFunc(t.current, func(p record.Post) bool { return servesUnit(p, unit, t.units) && match(p.Role) })
 }
@@ -76,8 +76,8 @@ func ConfersRights(post record.Post, h procedure.Holder, units record.Tree) bool
 	return fits && servesUnit(post, h.Unit, units)
 }
 
-// ActorFor returns the actor (post and delegator) as which the principal may act for a holder. Own posts take precedence over
-// delegations, and the active post over the others.
+// ActorFor returns the actor (post and delegator) as which the principal may act for the holder h in a case of this kind, or false if it
+// may not. Own posts take precedence over delegations, and the active post over the others. The actor's unit is h's, even if merged.
 func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
 	if p.Service != nil {
 		if h.User != p.User.ID { // it does not act for another system of its unit

@@ -56,9 +56,9 @@ func isWellFormedToken(text string) bool {
 // usePrecision is the least interval between two writes of a token's time of last use.
 const usePrecision = time.Minute
 
-// PrincipalByToken authenticates a bearer token and returns its principal. It counts the request against the account's rate
-// limit, and stores the time and address (from) of the token's last use. Nothing is cached, so a revoked token fails at once on
-// every server.
+// PrincipalByToken authenticates a bearer token and returns its principal, or a RateLimitError if the request exceeds the account's rate
+// limit. At most once per usePrecision it stores the time and address (from) of the token's use. Tokens are not cached, so a revoked
+// one fails at once on every server.
 func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (*Principal, error) {
 	refuse := func(code, detail string) (*Principal, error) {
 		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)

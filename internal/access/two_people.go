@@ -87,8 +87,8 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
-// MarkStep records in the audit log and on the case that a step passed although one person controlled both accounts. Control through
-// creating an account is recorded on the case only with RefuseAlways. It does nothing if shared is empty.
+// MarkStep records in the audit log and on the case that a step passed although one person controlled both accounts through the controls
+// in shared. It does nothing without any. A control that comes from creating an account is put on the case only with RefuseAlways.
 func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.Control) error {
 	if len(shared) == 0 {
 		return nil

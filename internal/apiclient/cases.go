@@ -52,7 +52,7 @@ func (c *Client) Case(ctx context.Context, number string) (CaseDetail, error) {
 	return d, err
 }
 
-// Upload posts a form with one file, in the field "file".
+// Upload posts fields and one file (name, content), in the field "file", as a multipart form, and decodes the response into into.
 func (c *Client) Upload(ctx context.Context, path, name string, content []byte, fields map[string]string, into any) error {
 	return c.Post(ctx, path, Multipart(fields, File{Field: "file", Name: name, Content: content}), into)
 }
@@ -82,7 +82,7 @@ func (c *Client) ActOnCase(ctx context.Context, number string, action map[string
 	return err
 }
 
-// runCommand posts a command and, if it is pending, polls until it is done or refused. It returns the first response unchanged.
+// runCommand posts a command and polls while it is pending. It returns the first response, or a *Problem if the command is refused.
 func (c *Client) runCommand(ctx context.Context, path string, body any) (Result, error) {
 	var r Result
 	if err := c.Post(ctx, path, body, &r); err != nil {
@@ -107,8 +107,8 @@ func (c *Client) runCommand(ctx context.Context, path string, body any) (Result,
 	return r, err
 }
 
-// WaitUntil polls a condition until it holds or fails. It gives up after 90 seconds, in which the server resends every pending command.
-// what names the condition in that error.
+// WaitUntil polls condition until it returns true or an error. After 90 seconds, long enough for the server to resend every pending
+// command, it returns a timeout error that names the condition by the text what.
 func WaitUntil(ctx context.Context, what string, condition func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second)
 	defer cancel()

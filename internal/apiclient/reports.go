@@ -34,7 +34,7 @@ func (c *Client) FileReport(ctx context.Context, kind procedure.Kind, form any, 
 	return receipt, err
 }
 
-// FollowReport reads the status of a report.
+// FollowReport fetches the status of the resident's report with the given tracking code.
 func (c *Client) FollowReport(ctx context.Context, code string) (ReportStatus, error) {
 	var status ReportStatus
 	err := c.Post(ctx, "/public/cases/follow", map[string]string{"code": code}, &status)

@@ -43,7 +43,7 @@ func IsRefusal(err error, code string) bool {
 	return ok && p.HasCode(code)
 }
 
-// Refusal returns the problem as the server sent it. It is zero if the request was accepted or the body is not JSON, as that of a page.
+// Refusal decodes the body as a Problem. It returns the zero Problem if the status is below 400 or the body is not JSON.
 func (r Response) Refusal() Problem {
 	var p Problem
 	if r.Status < http.StatusBadRequest || json.Unmarshal(r.Body, &p) != nil {

@@ -61,8 +61,8 @@ type Field struct {
 	Text  string              `json:"text"`
 }
 
-// Call posts a case's call, with the form fields that it lists, to the district's external system. A missing or disabled connection and
-// a failed request are a *record.CallFailure. It implements activities.Caller.
+// Call posts a webhook message about a case, with the form fields that call lists, to the district's external system. It returns a
+// *record.CallFailure if the connection is missing or disabled, or the request fails. It implements activities.Caller.
 func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
 	all, err := c.reader.Connections(ctx, call.District)
 	if err != nil {

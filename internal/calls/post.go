@@ -41,7 +41,7 @@ func newPoster(allowed channel.Allowed, now func() time.Time, limit time.Duratio
 // Check returns why an address may not be called, or nil.
 func (p poster) Check(address string) error { return p.allowed.Check(address) }
 
-// post sends a signed message of type kind to k, or returns a CallFailure. That quotes neither address nor response, which may be secret.
+// post sends data to k as a signed message of type kind. Its CallFailure quotes neither address nor response, which may be secret.
 func (p poster) post(ctx context.Context, k record.Connection, id, kind string, data Data) error {
 	switch {
 	case k.Lost:

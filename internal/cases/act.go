@@ -36,15 +36,15 @@ type Prepared struct {
 	twoPerson twoPersonStep
 }
 
-// ActOnTask checks an action on a task, stores it and sends it to the workflow.
+// ActOnTask validates an action on the task id, stores it and sends it to the workflow. See attemptOnTask for its other effects.
 func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		return s.attemptOnTask(ctx, call, id, action)
 	})
 }
 
-// attemptOnTask validates an action on a task, checks the two-person rule, and stores and sends the command. It also marks the
-// assistant's preparation as submitted and deletes the user's draft. ActOnTask repeats it after a concurrent change.
+// attemptOnTask validates an action on a task, checks the two-person rule, and stores and sends the command. A refusal may save the input
+// as a draft. Success marks the assistant's preparation as submitted and, for an answer with a form, deletes the user's draft.
 func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	if err != nil {
@@ -318,8 +318,8 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 	return nil
 }
 
-// noticeToRepublish returns the notice with the given id, and days unchanged. It refuses a notice without a display period. For an
-// action that republishes nothing it returns nil, or a refusal if id or days is set.
+// noticeToRepublish returns the notice with the given id, and days unchanged; it refuses an unknown notice or one with no display period.
+// If the action o republishes nothing, the result is nil, and a set id or days is refused.
 func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
@@ -335,8 +335,8 @@ func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Pos
 	return &procedure.Posted{Title: n.Title, Text: n.Text, Body: n.Body, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
 }
 
-// Target validates the requested target of an action and returns it as a holder: an existing post of a unit, or an active person
-// in it. It returns nil if the action takes no target.
+// Target validates t, the requested recipient of action o, and returns it as a post of a unit or an active person in it, or nil if o takes
+// none. It refuses a disabled unit other than the user's, a read-only person unless o sends a copy, and an operator's transfer to self.
 func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.Holder, error) {
 	if !o.Needs.Target {
 		if t != nil {
@@ -395,7 +395,7 @@ func (s *Service) unitLevel(ctx context.Context, code string) (procedure.Level, 
 	return units[code].Level, err
 }
 
-// requireOtherHolder refuses an operator's reassignment (改派) of others' work to the operator's own post.
+// requireOtherHolder refuses an operator's transfer (改派) of a task to h, if h is the operator or any post that the operator holds.
 func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) error {
 	mine := func(p record.Post) bool {
 		return h.IsHeldBy(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})

@@ -110,7 +110,7 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.markReadAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
 }
 
-// removeOperatorActions returns the actions without those reserved to operators, unless the user is an operator.
+// removeOperatorActions deletes, in place, the actions reserved to operators and returns the rest. For an operator it deletes none.
 func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
@@ -202,8 +202,7 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
 }
 
-// seatRole returns the role that fills a seat in this case. If several roles may start the procedure, the initiator's seat has the role that
-// filed the case.
+// seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
 func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
 		return by

@@ -10,7 +10,7 @@ import (
 
 func hasDisplayPeriod(n record.Notice) bool { return n.Until != "" }
 
-// CaseActions returns the actions on the case itself.
+// CaseActions returns the actions on the case as a whole. Those that the user may not perform are included, marked as refused.
 func (m Loaded) CaseActions() []Action {
 	m = m.withSnapshot()
 	actions := []Action{m.withdrawAction(), m.terminateAction(), m.sendCopyAction(), m.pauseClockAction(), m.resumeClockAction(), m.complainAction(), m.suspendAction(), m.endSuspensionAction(), m.republishAction()}

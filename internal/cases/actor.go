@@ -38,8 +38,8 @@ func (m Loaded) contextWithActor(ctx context.Context, by procedure.Actor) contex
 	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
 }
 
-// Starters returns the principal once for each unit in which it may start a procedure, the active post first, or else the reason
-// why it may not. posts reports whether a role may start the procedure.
+// Starters returns a copy of who for each unit in which who may start p, active in a post that may, the present active post first. If
+// there is no such unit, it returns the refusal. posts reports whether a role may start p.
 func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) ([]*access.Principal, *procedure.Error) {
 	var starters []*access.Principal
 	why := ErrNoProcedure

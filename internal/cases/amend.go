@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Amendment is a named amendment that one case makes in another.
+// Amendment is a request by one case to amend (变更) another: Case is the number of the amended case, and Stage names the amendment.
 type Amendment struct {
 	Key         string // idempotency key; no request can use it
 	By          procedure.Actor

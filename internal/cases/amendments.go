@@ -51,7 +51,8 @@ type amendmentState struct {
 	street record.Unit
 }
 
-// decidingUnits returns the units in which seat may decide an amendment: the community's current street for AtStreets, else w.units.
+// decidingUnits returns the codes of the units whose post of this seat may decide an amendment. For an AtStreets seat that is the present
+// street of the case's community, if there is one. Otherwise they are the units that took part in the case, and their ancestors.
 func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}

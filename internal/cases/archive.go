@@ -51,8 +51,8 @@ func (a *Archive) Add(part string, p ArchiveFile) {
 // CasePage returns the console path of a case, followed by query.
 func CasePage(number, query string) string { return "/cases/" + url.PathEscape(number) + query }
 
-// Archive returns all documents of a case for an auditor, including those of linked cases, the suppliers' offers and
-// the contract. It shows nobody more than the pages from which they are taken.
+// Archive lists by section the documents of a case that the user may read: its form, attachments, notices and generated documents, its
+// module's files (such as offers and the contract), and the attachments of its child cases. It omits empty sections.
 func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

@@ -61,7 +61,7 @@ func ErrRetired(p procedure.Procedure) *procedure.Error {
 	return procedure.Conflictf("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
 }
 
-// MayStartKind returns why a principal may not start a procedure in its active post, or nil. posts reports which roles may.
+// MayStartKind returns the reason why who may not start p in the active post, or nil. posts reports whether a role may start p.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	if who.Service != nil {
 		if no := checkSystemStart(*who.Service, p); no != nil {
@@ -87,8 +87,7 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.
 var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
 
-// CheckFiling validates an application before it is filed, and returns the findings, warnings about vacant posts and the
-// timetable. It never writes.
+// CheckFiling validates a form without writing anything, and returns the findings, warnings about vacant posts and the timetable.
 func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
 	intake, who, err := s.IntakeForCheck(ctx, kind)
 	if err != nil {
@@ -110,8 +109,8 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns a procedure's intake with the common rules added, and the user as filer in the first post whose role passes may.
-// It refuses a user who may not start the procedure.
+// IntakeFor returns a procedure's intake (see WithCommonRules), and the user as filer in the first post that may start the procedure.
+// The function may reports whether a role may start it. IntakeFor refuses a user without such a post.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
@@ -174,7 +173,7 @@ func blockedFilingError(c procedure.Check) error {
 	return p
 }
 
-// Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day.
+// Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day. It checks no scope.
 func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, error) {
 	events, err := s.Reader.Events(ctx, number, 0, 1)
 	if err != nil {

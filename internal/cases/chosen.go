@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// resolveExtraTargets validates the people whom an answer names besides its target, and their number, and returns them as holders.
+// resolveExtraTargets returns more, an answer's further recipients, as holders. It refuses invalid ones, and too few or unexpected ones.
 func (s *Service) resolveExtraTargets(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
 		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// StoreFiling stores the start command and the form of a validated application, and retries after a concurrent change. For a
-// procedure defined as data it overwrites the form's computed fields.
+// StoreFiling stores the start command and form of an application that the caller has validated, and retries after a concurrent change.
+// For a district's definition it checks the form again, which may refuse it, and overwrites its computed fields: see computeAndStore.
 func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.computeAndStore(ctx, a, procedure.Check{})

@@ -13,9 +13,9 @@ import (
 var errNoContact = procedure.Invalidf("answer.no_contact",
 	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
 
-// answersNeedingPhone returns the answers of a task that staff cannot give because they report what the resident said, and all
-// phone fields of the form are empty. The resident can still give them online. Answers that need an opinion state the official's
-// own finding, and are not returned.
+// answersNeedingPhone returns the answers of t that report what the resident said, if the form has phone fields and all are empty. Staff
+// cannot give these answers then; the resident can still give them online. Answers that need an opinion state the official's own
+// finding, and are not returned.
 func (s *Service) answersNeedingPhone(ctx context.Context, p procedure.Procedure, t record.Task) (answers []procedure.Answer, err error) {
 	for _, o := range t.Options {
 		if o.IsCallBack() && !o.Opinion {

@@ -109,7 +109,7 @@ func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (pr
 	return m.proc.Write(t.Stage, current, sent)
 }
 
-// checkCorrectedForm applies the form of an answer to the stored form, and validates the result like a new filing.
+// checkCorrectedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
 func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
@@ -212,7 +212,8 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 	return opened
 }
 
-// checkAnswerForm validates an answer's form and returns the correction. A missing form is refused if required, else see checkStoredForm.
+// checkAnswerForm validates the form sent with the answer o, and returns the correction. It refuses a form that is unexpected, has a
+// blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
 func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
@@ -231,8 +232,8 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	return c, err
 }
 
-// unresolvedRefusal returns the refusal of an action on t that has the code of a blocking finding in check, so that one cause always
-// gets the same message. It returns nil if there is none, or if the stage's Decides is false.
+// refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check, and returns it, so
+// that one cause always gets the same message. It returns nil if there is none, or if the stage's Decides is false.
 func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
 		return nil
@@ -246,8 +247,9 @@ func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	return nil
 }
 
-// checkStoredForm validates the stored form for an answer without one, so that omitting the form does not bypass the check, and returns
-// the warnings to store. It checks only stages of built-in procedures that write some fields but not the whole application.
+// checkStoredForm validates the stored form for an answer without one, so that omitting it bypasses no check, and returns the warnings to
+// store. It checks only stages of built-in procedures that write some fields but not the whole application. A blocking finding is an
+// error; in a stage with Decides set, only if an action of t is refused with the same code.
 func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {

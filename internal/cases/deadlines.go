@@ -20,8 +20,8 @@ func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	return t
 }
 
-// refreshProvisional returns a running provisional (暂定) deadline recomputed with the current calendar. If its last day would
-// move, it returns the deadline unchanged.
+// refreshProvisional recomputes a running provisional (暂定) deadline with cal, so that it becomes firm once its holidays are loaded.
+// It never moves the last day: it returns d unchanged if that day would move, or if d is firm or not running.
 func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
 	if !d.Deadline.Provisional || d.State != "running" {
 		return d, nil
@@ -140,7 +140,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 	return views
 }
 
-// timeLeft returns the time remaining, counted in unit, until due or else the end of the date day. It returns nil if neither is set.
+// timeLeft returns the time left, counted in unit, until due or, if due is nil, until the end of day (a date). Without both it is nil.
 func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
 	last, err := calendar.ParseDate(day)
 	switch {
@@ -179,7 +179,7 @@ func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left
 	return s.timeLeft(stage.UnitUntil(t.Due), t.Day, t.Due, clearProvisional(cal, t).Provisional, cal)
 }
 
-// inheritedDelay returns how late a stage is that was already overdue when its task reached the holder, or nil for other tasks.
+// inheritedDelay returns how late t's stage is, if the stage was already overdue when t reached its holder. Otherwise it returns nil.
 func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
 	if t.Overdue == nil {
 		return nil
@@ -188,7 +188,7 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 	return &procedure.Delay{By: t.Overdue.By, Left: s.TaskLeft(t, cal)}
 }
 
-// CaseLeft returns the time remaining to a case's nearest deadline, in the unit of the stage titled c.NextTitle, or nil without one.
+// CaseLeft returns the time left to c's nearest deadline, in the time unit of the stage titled c.NextTitle, or nil if c has no deadline.
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
@@ -199,8 +199,8 @@ func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.Tim
 	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
 }
 
-// Rows returns cases as list rows. For a case without open tasks, the row names the period or the outside party that
-// it waits for, as the case's page does.
+// Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The row of an open case
+// without open tasks names the period or the outside party that the case waits for, as the case's page does.
 func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {

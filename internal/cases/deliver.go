@@ -31,9 +31,9 @@ func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call
 	return s.deliver(ctx, *stored, nil)
 }
 
-// refuseOrReplay handles an action that validation has refused with why. If the same request has already stored its command, even
-// a moment ago, it returns that command's result. Otherwise it returns the refusal, after saveDraftOnRefusal. A valid action
-// needs no such lookup: storing it finds the duplicate.
+// refuseOrReplay returns the result of the command that the same request has already stored, even a moment ago, and resends it if it is
+// pending. If there is none, it returns why, the error from validating the action a, and may save a's input (see saveDraftOnRefusal).
+// A valid action needs no such lookup: storing it finds the duplicate.
 func (s *Service) refuseOrReplay(ctx context.Context, call idempotency.Call, a Prepared, why error) (*ActionResult, error) {
 	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
@@ -56,8 +56,7 @@ func (s *Service) StoredOnce(ctx context.Context, call idempotency.Call, store f
 	return stored, err
 }
 
-// storedCommand returns the command stored under the call's key, or nil. It returns ErrKeyReused if that command is of another
-// user or request.
+// storedCommand returns the command stored under the call's key, or nil. It returns ErrKeyReused for another user's or request's command.
 func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*record.Command, error) {
 	stored, err := s.Reader.Command(ctx, call.Key)
 	switch {
@@ -164,8 +163,8 @@ func (s *Service) awaitInBackground(ctx context.Context, c record.Command) {
 // ErrUnconfirmed means that the engine has not confirmed a command in time. The command stays pending, and the relay sends it again.
 var ErrUnconfirmed = errors.New("the command is not confirmed yet")
 
-// SendAndSettle sends a command to the engine and stores a refusal as its outcome, so that a repeated request gets the same one.
-// It returns that refusal, ErrUnconfirmed, or an internal error.
+// SendAndSettle sends a command to the engine. If the case refuses it, the refusal is stored as its outcome, so that a repeated request
+// gets the same one. It returns nil once the command is done, and otherwise that refusal, ErrUnconfirmed or an internal error.
 func (s *Service) SendAndSettle(ctx context.Context, c record.Command) error {
 	_, err := s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error { return refusal })
 	return err

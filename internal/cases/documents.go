@@ -97,7 +97,7 @@ func (s *Service) visitReadableDocuments(ctx context.Context, m Loaded, visit fu
 	return nil
 }
 
-// Documents lists the documents of a case.
+// Documents lists the documents (文书) of a case that the user may read, including those that do not exist yet.
 func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

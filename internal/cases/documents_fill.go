@@ -63,8 +63,7 @@ func (p *printer) render(ctx context.Context, district string, head document.Hea
 	return nil
 }
 
-// FillNotice renders a notice as a printable document. A notice is public, so no scope applies. link goes into its QR code, and
-// may be empty.
+// FillNotice renders a notice for print, with link, which may be empty, as its QR code. A notice is public, so no scope applies.
 func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

@@ -22,8 +22,8 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// waiveOpinionForDoubt lets the answer a pass without an opinion if only a doubt (see filterDoubts), not the stage, requires one.
-// It clears that requirement in a, and adds the doubt opinion.missing to a's warnings. Only the console insists on the opinion.
+// waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage, requires an opinion:
+// it clears the requirement and adds the warning opinion.missing. Only the console insists on the opinion. Definitions are not affected.
 func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)

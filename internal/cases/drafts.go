@@ -41,8 +41,8 @@ func (w input) draftCommand() record.Command {
 	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
 }
 
-// saveDraftOnRefusal saves the input w as a draft if err, the action's error, is a conflict or rejects a submitted form. It then
-// returns err with a note on what was saved; any other err is returned unchanged.
+// saveDraftOnRefusal saves the input w as a draft if err rejects a submitted form, or is a conflict that a person's input has met (except
+// ErrKeyReused). It then returns err with a note on what was saved. It returns any other err unchanged.
 func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w input, err error) error {
 	refusal := procedure.AsError(err)
 	if refusal == nil {

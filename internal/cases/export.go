@@ -22,8 +22,8 @@ type Export struct {
 	hidesSupplier bool
 }
 
-// Exportable returns a case with the list of what its export must omit: computed fields and suppliers hidden from the user. It
-// refuses if an entered field is hidden from the user, even once erased, because the hashes of earlier releases can confirm a guess.
+// Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
+// any other field is hidden from the user, even an erased one, because hashes made by earlier program versions can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

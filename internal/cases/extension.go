@@ -55,8 +55,8 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 	return Extension{}
 }
 
-// loadBlockers returns, by task id, the answers of open tasks that cannot be given now. The causes are a missing phone number,
-// unanswered objections, a disabled connection, the procedure's extension and Intake.RefusedAnswers. Advisory tasks have none.
+// loadBlockers returns, by task id, the answers of open tasks that are blocked by a missing phone, unanswered objections, a disabled
+// connection, the extension or Intake.RefusedAnswers. A Blocker with Says only sets a default opinion. Advisory tasks have none.
 func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
 	ofModule := s.extension(p).Blockers
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers

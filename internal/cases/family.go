@@ -77,8 +77,8 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	return s.fileApplication(ctx, a)
 }
 
-// currentPrincipal returns the principal of by's user, limited to by's post (after a merger, that post in the successor unit).
-// It refuses if the user does not hold the post today, or only deputises for its holder.
+// principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in the successor
+// unit). It refuses if the user does not hold that post today, or only deputises for its holder.
 func (s *Service) currentPrincipal(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -92,8 +92,8 @@ func (s *Service) currentPrincipal(ctx context.Context, by procedure.Actor) (*ac
 	return who.InActivePost(), err
 }
 
-// buildChildForm returns the form of a child case: the one sent with an answer, or the parent's prefill with fields copied from the parent's
-// current form.
+// buildChildForm returns the form of a child case. If o.Answered is set, that is the form sent with this answer. Otherwise it is o.Form
+// plus the fields that o.Take copies from the parent's current form.
 func (s *Service) buildChildForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
 	if o.Answered != "" {
 		return s.loadChildForm(ctx, o.Answered)
@@ -133,7 +133,7 @@ func (s *Service) prefilledFields(ctx context.Context, parent string, o procedur
 	return form, nil
 }
 
-// announceEndingChildren appends to the hints (Next) of withdraw and terminate, in place, the children that would end with the case.
+// addEndingChildrenToHints appends, in place, to Next of the withdraw and terminate actions the children that would end with the case.
 func (s *Service) announceEndingChildren(actions []ActionView, children []record.Case, events []procedure.Event) {
 	var titles []string
 	sealable := ""

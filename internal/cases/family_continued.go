@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// RepeatAnswer gives a parent case's answer again in a child case, with the checks that its author would meet there. It does
-// nothing if the child's intake has no form for it, and is idempotent. A refusal is returned as text; err is an internal error.
+// RepeatAnswer submits a parent case's answer again in a child case, in the name of r.By or else of its author, with that user's checks.
+// It is idempotent, and does nothing if the child's Intake.RepeatedForm gives no form. refused is a refusal's message; err is internal.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return splitRefusal(s.submitRepeatedAnswer(ctx, r))
 }
@@ -62,7 +62,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
-// copyAttachments returns new attachments of the session's user with the same contents: an attachment belongs to one case.
+// copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment belongs to one case.
 func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
 	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {

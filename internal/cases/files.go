@@ -34,8 +34,7 @@ func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []b
 	return a, s.Files.SaveAttachment(ctx, a)
 }
 
-// UsableFiles returns the attachments, or an error unless each exists and was
-// uploaded by the session's user, or handed to that user with a preparation.
+// UsableFiles returns the attachments. It refuses one that is missing, or neither uploaded by the user nor handed over in a preparation.
 func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -59,8 +58,8 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and of hidden
-// fields are restricted, but not for their uploader, unless that user has lost a post since.
+// CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and of hidden fields
+// need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost no post since the upload.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {

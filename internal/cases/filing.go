@@ -25,8 +25,9 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	return intake
 }
 
-// mergeFindings puts the common rules' findings (refused) before those of the intake's result (check, err). It drops their limit
-// and choice findings if the intake has refused too, and its range findings on the same fields. Any left replace a failed result.
+// mergeFindings prepends refused, the findings of the common rules, to check, the intake's result, whose error is err. If the intake has
+// refused too, it drops choice findings and repeated limit findings from refused. If refused still has findings, they replace a
+// non-nil err and its check. It drops the intake's range findings on the fields that refused names.
 func mergeFindings(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
 	if err != nil || slices.ContainsFunc(check.Findings, IsBlocking) {
@@ -146,8 +147,8 @@ func (s *Service) storeStartCommand(ctx context.Context, a Application, check pr
 	return &stored, nil
 }
 
-// StartStored sends a stored start command to the engine, and deletes the user's draft with the given id. The result is pending
-// if the engine has not confirmed in time.
+// StartStored sends a stored start command to the engine and, unless it is refused, deletes the user's draft whose id is draft. The
+// result is pending if the engine has not confirmed in time, or the user cannot see the case yet.
 func (s *Service) StartStored(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
 	if c.Filing == nil {
 		return nil, ErrKeyReused

@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// fileDraftOnce calls checkAndStore, unless the same draft has been filed with the same content, under whatever key: then it returns that filing.
+// fileDraftOnce returns the start command of an earlier filing of a.Draft with the same content, under any key, or calls checkAndStore.
 func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Command, error) {
 	if a.Draft == "" {
 		return s.checkAndStore(ctx, a)
@@ -39,7 +39,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	return stored, err
 }
 
-// findClaimant returns the last command that claimed subject (procedure.DeclareClaim), or nil if none did or it was refused.
+// findClaimant returns the last command that claimed subject (see procedure.DeclareClaim), or nil if none did or that command was refused.
 func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Command, error) {
 	claim, err := s.Reader.Claim(ctx, subject)
 	if err != nil || claim.Command == "" {

@@ -11,9 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// withUnitFindings returns found, with each refusal of a field that names a merged unit replaced by one that names its successor.
-// For a new filing (isNew) it also refuses a merged community, and another street's community if by is a department clerk in a
-// street that has joined its district.
+// withUnitFindings returns found with the findings about reorganised units. If a refused field names a merged unit, its refusal is replaced
+// by one that names the successor. For a new filing (isNew) it also refuses a merged community. If by is a department clerk of a formerly
+// standalone street (see access.JoinedStreet), it refuses a new filing's communities outside that street.
 func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool) procedure.Findings {
 	var fields map[string]any
 	if json.Unmarshal(form, &fields) != nil {

@@ -111,7 +111,7 @@ func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, 
 	return d.Classify(form), err
 }
 
-// checkJoin refuses the answer o unless it names a valid lead case exactly if it joins (并案). lead is that case's number, or "".
+// checkJoin validates lead, the number of the case to join (并案): an answer o that joins needs a valid one, and any other needs "".
 func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":
@@ -168,8 +168,8 @@ func (s *Service) checkLeadCase(ctx context.Context, m Loaded, own flow.Class, n
 	return nil
 }
 
-// separateActions returns the action that undoes a joining, or nil unless the case is open and joined. Past and present holders of its
-// tasks, the post that may pause its clocks, and operators may use it.
+// separateActions returns a list with the one action that separates a joined case (并案), or nil unless the case is open and joined. The
+// action is refused except for past and present holders of the case's tasks, the post that may pause its clocks, and operators.
 func (m Loaded) separateActions() []Action {
 	if m.Case.JoinedTo == "" || !m.Case.State.Open() {
 		return nil

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// dropRepeatedLimits returns refused without the schema's limit findings on fields that the intake's findings (own) block, or
-// without all limit findings if the intake's err is a refusal. Programs rely on the intake's codes.
+// dropRepeatedLimits returns the schema's findings (refused) without its limit findings on fields that the intake's findings (own) block.
+// If the intake's err is a refusal, it drops all limit findings. The intake's findings win because API clients rely on their codes.
 func dropRepeatedLimits(refused, own []procedure.Finding, err error) []procedure.Finding {
 	topField := func(f procedure.Finding) string {
 		name, _, _ := strings.Cut(f.Field, ".")

@@ -30,7 +30,7 @@ func childPrefill(t record.Task) *procedure.Prefill {
 	return nil
 }
 
-// checkChildForm merges the typed form of a child case with the parent's prefill, and validates it as a filing by the actor.
+// checkChildForm merges typed with the parent's prefill, and returns this child form and its check as a filing by the actor by.
 func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
 	opens := childPrefill(t)
 	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which currentPrincipal would refuse

@@ -36,8 +36,7 @@ func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, er
 // deskReader is Reader.CaseDesk or Reader.CurrentDesk.
 type deskReader func(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 
-// loadDesk reads a case with its tasks and procedure within the session's scope, and narrows the principal to the posts that see
-// it.
+// loadDesk loads a case in the session's scope, with the tasks that read returns. It narrows the principal to the posts that see the case.
 func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	who := access.From(ctx)
 	desk, err := read(ctx, who.Scope, number)
@@ -51,7 +50,7 @@ func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) 
 	return m, err
 }
 
-// loadWithoutDeadlines is Load without the deadlines, on which the actions on a task do not depend.
+// loadWithoutDeadlines is Load without the deadlines and notices, on which the actions on a task do not depend.
 func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
 	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
 }
@@ -147,8 +146,7 @@ func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
 	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
 }
 
-// loadTask reads a task and its case, without its deadlines, within the scope of the session. The id of a task names its
-// case: «number.seq».
+// loadTask loads the task id («case number.seq») and its case in the session's scope. Deadlines and superseded tasks may be missing.
 func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
 	number := id[:max(0, strings.LastIndexByte(id, '.'))]
 	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {

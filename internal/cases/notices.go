@@ -12,8 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its
-// public link.
+// NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its public page.
 func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]NoticeView, error) {
 	units := access.From(ctx).Units()
 	var numbers []string
@@ -59,8 +58,7 @@ func (s *Service) loadMarkedNotices(ctx context.Context, m Loaded) ([]record.Not
 	return notices, err
 }
 
-// MarkedNotice returns a notice, marked by its procedure's extension if it is no longer valid. A notice is public, so no scope
-// applies.
+// MarkedNotice returns n, marked by its procedure's extension if it is no longer valid. Notices are public, so no scope applies.
 func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Notice, error) {
 	p, _ := s.Procedure(n.Kind)
 	mark := s.extension(p).MarkNotices

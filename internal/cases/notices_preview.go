@@ -31,7 +31,7 @@ type NoticePreview struct {
 }
 
 // PreviewNotices renders the notices that the answer in would publish, and stores nothing. It refuses unless the user holds the
-// task, and returns an empty list if the form is not complete enough yet.
+// task. It returns an empty list if the form is not complete enough yet, or if the user is only a helper or an added signer.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {

@@ -61,7 +61,7 @@ func ObjectionPage(p procedure.Procedure, n record.Notice) string {
 	return "/bs?notice=" + n.ID
 }
 
-// TakesObjections reports whether residents can object today to notice n of case k, which must be open and follow a definition.
+// TakesObjections reports whether residents can object to notice n today. It is false unless case k is open and follows a definition.
 func (s *Service) TakesObjections(k record.Case, n record.Notice) bool {
 	p, _ := s.Procedure(k.Kind)
 	return ObjectionPage(p, n) != "" && k.State.Open() && n.MayObject(s.Clock.Today())
@@ -175,7 +175,7 @@ func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error
 	return ObjectionWordsOf(c).Text, err
 }
 
-// ObjectionTaker returns a case and the actor as which the user enters an objection at the counter. It refuses a read-only post.
+// ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses a read-only post.
 func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -215,7 +215,7 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 	return s.SendObjection(ctx, *stored)
 }
 
-// StoreObjection stores c, the command of an objection or a reply, with its text w under the call's key. It does not send c.
+// StoreObjection stores the objection or reply command c with its words w, under call's idempotency key. It does not send c.
 func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords) (*record.Command, error) {
 	w = ObjectionWords{strings.TrimSpace(w.Text), strings.TrimSpace(w.Who), strings.TrimSpace(w.Phone)}
 	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})

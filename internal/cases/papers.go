@@ -61,7 +61,7 @@ func fieldTitle(p procedure.Procedure, field string) string {
 	return cmp.Or(titles[field], field)
 }
 
-// CopyFormAttachments copies the attachments in a form taken from an earlier case, and returns the form with the ids of the copies.
+// CopyFormAttachments stores a copy of each attachment in an earlier case's form, and returns the form with the ids of the copies.
 func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
 	byField, copies := map[string][]string{}, map[string]any{}
 	for _, paper := range p.Attachments(form) {
@@ -77,7 +77,7 @@ func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure
 	return withDerivedFields(form, copies)
 }
 
-// isAttachmentHidden reports whether an attachment belongs to a hidden field or, if it belongs to none, is among the withheld ids.
+// isAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its id is in withheld.
 func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 	if a.Field != "" {
 		return slices.Contains(hidden, a.Field)
@@ -109,7 +109,7 @@ func pickAttachments(files []record.Attachment, ids ...string) (found []record.A
 	return found
 }
 
-// filingAttachments returns the checked attachments in the fields of a new filing. Only procedures defined as data have any.
+// filingAttachments returns the attachments in a new filing's form, and refuses as NewFormAttachments does. Only definitions have any.
 func (s *Service) filingAttachments(ctx context.Context, f procedure.Filing, form json.RawMessage) ([]procedure.Paper, error) {
 	if f.Definition == "" {
 		return nil, nil

@@ -89,7 +89,7 @@ func (s *Service) readablePreparation(ctx context.Context, id string) (record.Pr
 	return findPreparation(list, err, id)
 }
 
-// isObsolete reports whether the task of a preparation was finished without it, or has moved to another holder.
+// isObsolete reports whether p is an unsubmitted answer whose task has ended, no longer exists, or has moved to another holder.
 func (s *Service) isObsolete(ctx context.Context, p record.Preparation) (bool, error) {
 	if p.Task == "" || p.State == record.PreparationSubmitted {
 		return false, nil
@@ -117,8 +117,7 @@ func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView,
 	return s.preparationView(ctx, p)
 }
 
-// PreparationDesk returns the preparations that the user wrote or can submit, and the tasks for which the user can prepare an
-// answer.
+// PreparationDesk lists the preparations that the user wrote or can submit, unless obsolete, and the tasks that the user can prepare.
 func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error) {
 	list, err := s.readablePreparations(ctx)
 	if err != nil {
@@ -169,7 +168,7 @@ func errSubmitted(p record.Preparation) error {
 	return procedure.Conflictf("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
 }
 
-// ReturnPreparation sends a preparation back to its author, with the reason.
+// ReturnPreparation sends a waiting preparation back to its author. It refuses an empty reason, and a user who could not submit it.
 func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) error {
 	who := access.From(ctx)
 	p, err := s.readablePreparation(ctx, id)
@@ -187,8 +186,8 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	return err
 }
 
-// saveForSigner stores a preparation as waiting for its signer. It also deletes the obsolete preparations of the user's units, so
-// that their texts are not kept.
+// saveForSigner stores p with the user as its author, as waiting for its signer (the post that will submit it). It also deletes the
+// obsolete preparations of the user's units, so that their texts are not kept.
 func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	all, err := s.unitPreparations(ctx)
 	if err != nil {

@@ -39,7 +39,7 @@ func (m Loaded) asksPrivateField(t record.Task) bool {
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
-// preparableTasks returns up to 200 open tasks that the user may prepare, except those whose preparation waits or was returned to them.
+// preparableTasks returns up to 200 open tasks that the user may prepare and that have no preparation waiting or returned to the user.
 func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	who := access.From(ctx)
 	var signers record.Grant
@@ -110,8 +110,8 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	return d, nil
 }
 
-// withStoredHidden copies the stored values of the fields that the user may not read into a task's form, and returns their names too. It
-// leaves the form of a child case unchanged.
+// restoreHiddenFields returns form with the case's stored values in the fields that the user may not read, and those fields' names.
+// If t files a child case, it returns form unchanged and no names.
 func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
 	if childPrefill(t) != nil {
 		return form, nil, nil
@@ -127,7 +127,7 @@ func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task,
 }
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to
-// submit.
+// submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
 func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -169,8 +169,8 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	return s.saveForSigner(ctx, p)
 }
 
-// loadPreparedAnswer returns the preparation that waits for the session's answer to a task, or nil. Its form gets back the fields that its
-// author could not read and the session can.
+// loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or nil. It adds to the
+// prepared form the stored values of the fields that the assistant could not read and the user can.
 func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
 	p, err := s.readablePreparation(ctx, preparationID(t.ID))
 	if procedure.AsError(err) != nil || err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "") {

@@ -51,8 +51,8 @@ func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starti
 	return starting
 }
 
-// IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it accepts an
-// assistant, as the post for which the filing is prepared.
+// IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it also accepts an
+// assistant (代拟): the filer is then in the post for which the assistant prepares the filing.
 func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.CanBeStartedBy)
 	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
@@ -78,8 +78,8 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (proced
 	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.CanBeStartedBy)
 }
 
-// PrepareFiling validates an assistant's filing as if the signer filed it, stores it as a preparation for the signer to submit,
-// and deletes the draft.
+// PrepareFiling validates an assistant's filing as if the signer filed it, and stores it as a preparation for the signer to submit.
+// It overwrites the user's earlier preparation in.Replaces, if that is set, and deletes the draft in.Draft.
 func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*PreparationView, error) {
 	intake, who, err := s.signerIntake(ctx, in.Kind)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	return v, err
 }
 
-// startPrepared files a case from a preparation. The command's id is the preparation's, so two signers cannot both file it.
+// startPrepared files a case from a preparation, and marks that as submitted. Its id is the idempotency key, so it is filed only once.
 func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	all, err := s.unitPreparations(ctx)
 	p, err := findPreparation(all, err, in.Preparation.ID)

@@ -25,8 +25,8 @@ func IsExaminer(ctx context.Context) bool {
 	return access.From(ctx).Has(examinerRoles...)
 }
 
-// hiddenFields returns the form fields that the user may not read. The applicant reads all entered fields. A computed field is hidden only
-// once it has a value.
+// hiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the applicant all
+// entered ones. Others read the private fields of the stages that they hold. A computed field is hidden only once it has a value.
 func (m Loaded) hiddenFields() ([]string, error) {
 	_, applicant := m.applicantActor()
 	if applicant = applicant && !m.isPartyToCase(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examinerRoles...) {
@@ -66,7 +66,7 @@ func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error
 	return slices.DeleteFunc(slices.Clone(p.Computed), func(field string) bool { return form[field] != nil }), err
 }
 
-// isPartyToCase reports whether the form names the user, or a unit of the user, as a party. The user who filed the case is none.
+// isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for the case's filer.
 func (m Loaded) isPartyToCase() bool {
 	if len(m.parties) == 0 || m.who.User.ID == m.Case.Initiator {
 		return false
@@ -93,8 +93,8 @@ func (m Loaded) holdsAssignedPost(t record.Task) bool {
 	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
 }
 
-// privateFieldNotes returns the hints that name the private fields which do not go with a task: one for a transfer, one for asking a helper
-// or a signer. They are empty if the task's post reads no private field.
+// privateFieldNotes returns two hints that name the private fields which t's post reads and a recipient of t would not: transferred is
+// for a transfer, and shared for asking a helper or an added signer. A hint is "" if there is no such field.
 func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
@@ -118,7 +118,7 @@ func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
-// copyFields returns the form sent with the given fields as they are in the form stored; one that stored lacks is removed.
+// copyFields returns the form sent, with the given fields overwritten from the form stored. It removes those that stored lacks.
 func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage, error) {
 	var was, form map[string]json.RawMessage
 	if len(fields) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
@@ -212,8 +212,8 @@ func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) 
 	return ids, err
 }
 
-// eventWithout removes fields from the facts of a start event or from the form of an answer, and clears the hashes of any event. Without
-// fields it changes nothing.
+// redactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form. If fields is
+// empty, it returns e unchanged, with its hashes.
 func eventWithout(e procedure.Event, fields []string) (procedure.Event, error) {
 	if len(fields) == 0 {
 		return e, nil

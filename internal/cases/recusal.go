@@ -47,8 +47,8 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	return s.withFormerStaff(ctx, number, parties)
 }
 
-// stageRecusal returns who is excluded from a stage: the applicant, the parties to the case, and the users whose work the stage
-// confirms.
+// stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
+// whose work it confirms, and those who answered for the community whose election it judges.
 func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
@@ -64,7 +64,7 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	return r
 }
 
-// communityAuthors returns the users who answered a task for a community. They stay recused from judging its election after they leave it.
+// communityAnswerers returns, as parties, all who answered a task for a community. Even after leaving, they may not judge its election.
 func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
 		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
@@ -74,8 +74,7 @@ func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	return parties
 }
 
-// lastAnswered returns the task of a stage that was answered last, not counting added signers. It returns the zero Task if there
-// is none.
+// lastAnswered returns the task of a stage that was answered last, not counting added signers, or the zero Task if there is none.
 func (m Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
 	for _, t := range m.Tasks {
@@ -194,8 +193,8 @@ func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing)
 		Sign: stage.Sign, Above: stage.EscalateTo}
 }
 
-// checkTargetLevel refuses c's target if units of its level have no post to.Role. It accepts a named person, and any target if
-// to is nil or lists its own levels.
+// checkTargetLevel refuses c if its target unit is of a level (community, street, department) at which the role to.Role does not exist.
+// It checks nothing if the target is a named person, if to is nil, or if to.Levels is set.
 func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
 		return nil
@@ -240,8 +239,8 @@ func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c pr
 	return nil
 }
 
-// CheckSuccessor refuses to hand a task over (交接) to a holder who is recused from it or has another task of the same co-signing.
-// The administrator need not see the case.
+// CheckSuccessor returns a refusal if the holder to may not take over (交接) task h, because to is recused from it or has another task of
+// the same co-signing. It applies no scope: the administrator need not see the case.
 func (s *Service) CheckSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
 	if err != nil {

@@ -7,8 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// planRecusals changes the timetable of a filing in place: it replaces each holder who would be recused as the applicant by the
-// substitute.
+// showSubstitutesInPlan edits a filing's timetable in place: a holder who would be recused as the applicant is replaced by the substitute.
 func (s *Service) planRecusals(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
 	p, _ := s.Procedure(kind)
 	unit, today := who.Actor.Unit, s.Clock.Today()

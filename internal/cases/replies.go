@@ -13,8 +13,8 @@ import (
 // maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
 const maxLeads = 20
 
-// Leads returns the chain of cases to which k is joined (并案), without the tasks that ended before k was joined; nil if k ended
-// other than by completion. It checks no permission, so the caller must show nothing about their residents.
+// Leads returns the lead case to which k is joined (并案), that case's lead, and so on, without tasks that ended before k was joined. It is
+// nil if k ended other than by completion. It checks no permission, so the caller must show nothing about the leads' residents.
 func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
 	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
 		return nil, nil

@@ -16,7 +16,7 @@ func checkRevised(o Action, c correction) error {
 	return nil
 }
 
-// checkStaffed refuses an answer in a defined procedure that assigns the next task to a post without an enabled holder.
+// checkStaffed refuses the answer o if its target post (to) has no enabled holder today. It checks only procedures defined as data.
 func (s *Service) checkStaffed(ctx context.Context, m Loaded, o Action, to *procedure.Holder) error {
 	if o.Needs.To == nil || m.proc.Definition == "" || to == nil || to.User != "" {
 		return nil

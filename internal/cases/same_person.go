@@ -37,7 +37,7 @@ func (m Loaded) otherUnitsByTask() map[string][]string {
 	return units
 }
 
-// answeredTask returns the id of the task that an event answers, or nothing.
+// answeredTask returns the id of the task that e answers, or "" if e is not a TaskAnswered event.
 func answeredTask(e procedure.Event) string {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {

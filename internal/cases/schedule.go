@@ -74,8 +74,8 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 	return filed, current, err
 }
 
-// markDays returns a plan's steps sorted by day, each with its state and risk. done is the result of stageEndDays. A step without
-// a stage is done once its day has passed or a later stage has finished.
+// markDays returns a plan's steps sorted by day, each with its state (done, late, today, coming) and the plan's warning about it (Risk).
+// done is the result of stageEndDays. A step without a stage is done once its day has passed or a later stage has finished.
 func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1

@@ -47,8 +47,8 @@ func (s Scheduler) Run(ctx context.Context) error {
 	return failed
 }
 
-// fileLatestPeriod files the cases of a definition's latest period only, so that a long outage brings no flood. A setting stores the last
-// period that was handled: a unit created later, or a definition restored later, begins with the next one.
+// fileLatestPeriod files a definition's scheduled cases for the latest period only, so periods missed in an outage are skipped. It records
+// that period as handled in a setting: a unit created later, or a definition restored later, begins with the next period.
 func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -79,7 +79,7 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 	return s.Store.SaveSetting(ctx, name, due.First.String())
 }
 
-// scheduledSince returns the day since which all versions of a definition have had the cycle every; 9999-01-01 if the latest has not.
+// scheduledSince returns the day since which a definition has had the given cycle without a break; 9999-01-01 if it does not have it now.
 func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, every flow.Cycle) (since calendar.Date, err error) {
 	versions, err := s.Store.DefinitionVersions(ctx, kind)
 	for _, v := range slices.Backward(versions) {

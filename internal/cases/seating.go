@@ -22,7 +22,7 @@ func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string
 	return s.People.Incumbents(ctx, h, day)
 }
 
-// Parties returns the parties of a case as loadParties finds them. The case need not have any event yet.
+// Parties returns the parties that a case's form names, and their units' staff; nil if no stage excludes parties. It reads no event.
 func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error) {
 	p, err := s.ProcedureOf(ctx, kind, version)
 	if err != nil {
@@ -31,8 +31,8 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 	return s.loadParties(ctx, p, number, s.lazyForm(ctx, number))
 }
 
-// StaffChanged invalidates the account cache and reconciles open tasks. Call it after every request that changes
-// posts or accounts. The next sweep finishes what it leaves undone.
+// StaffChanged invalidates the account cache and runs Reseat for at most SendBudget. Call it after every request that changes posts or
+// accounts. A failure is only logged; the periodic Reseat finishes the rest.
 func (s *Service) StaffChanged(ctx context.Context) {
 	s.Access.InvalidateCache()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
@@ -49,8 +49,7 @@ func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 	}
 }
 
-// Reseat reassigns the open tasks of all cases according to today's posts and recusals, by sending reseat commands. It is
-// idempotent.
+// Reseat sends the commands that reassign all cases' open tasks according to today's posts and recusals. It is idempotent.
 func (s *Service) Reseat(ctx context.Context) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
@@ -76,7 +75,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 	return errors.Join(append(faults, ctx.Err())...)
 }
 
-// hasConfirmingTask reports whether an open task confirms or judges the work of other stages, and so depends on who answered that.
+// hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on who answered those.
 func (s *Service) hasConfirmingTask(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		stage, _ := s.ProcedureOfTask(t).Stage(t.Stage)
@@ -193,7 +192,7 @@ func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool
 	return posts, open
 }
 
-// assignNewHolders returns assignments for the holders of t's stage who have no task in its open round yet. It sends nothing.
+// planNewAssignments returns assignments for the holders of t's stage who have no task in its open round; nil unless its seat can grow.
 func (s *Service) assignNewHolders(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	seated, open := m.postsInRound(t)

@@ -14,12 +14,13 @@ func (m Loaded) hidesSupplier(e procedure.Event) bool {
 	return openedBySupplier(e) && !m.mayKnowSuppliers()
 }
 
+// mayKnowSuppliers reports whether the user is an auditor or supervisor, or works in the unit that filed the purchase.
 func (m Loaded) mayKnowSuppliers() bool {
 	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
 }
 
-// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. Of a case with
-// linked cases it reads the whole log, because every later hash covers that name.
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. If the case has linked
+// cases, it searches the whole event log, because the hashes of all later events cover that name.
 func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
 	if m.mayKnowSuppliers() {
 		return false, nil

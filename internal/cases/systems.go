@@ -43,7 +43,7 @@ func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure
 	return nil
 }
 
-// checkSystemAction refuses a service account every action but answering its own tasks and withdrawing its own cases.
+// checkSystemAction lets a service account only answer its own tasks and withdraw its own cases, within its scopes. People always pass.
 func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	a := m.who.Service
 	if a == nil {
@@ -59,8 +59,8 @@ func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，撤销它自己发起的办件。")
 }
 
-// startReferenced files and starts a case for which a service account sends its own reference number. The number takes the place
-// of the idempotency key, so that a system that has lost its key still files only once.
+// startReferenced files and starts a case for which a service account sends its own reference number. The number replaces the idempotency
+// key, so a system that lost its key still files only once. It refuses other users, and a number already used with other content.
 func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if access.From(ctx).Service == nil {
 		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")

@@ -179,7 +179,7 @@ func (s *Service) describeTask(t record.Task, disabled bool, deadlines []record.
 	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneDone}
 }
 
-// pauseOf converts a paused deadline to the input of a status sentence.
+// pauseOf describes a paused deadline for a status sentence: whom it waits for, why, since when, and how much time is left.
 func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
 	st := &procedure.Standing{Who: d.WaitFor, For: procedure.GroundTitle(d.Ground), Basis: d.Basis.Text, Left: d.Deadline.Left(cal, now)}
 	if n := len(d.Deadline.Pauses); n > 0 {
@@ -214,7 +214,7 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 	}
 }
 
-// withSubject appends to v.Subject the name of the person whom the task is about, if it is open and the user decides it.
+// withSubject appends to v.Subject the name of the person whom the task is about, if the task is open and the user decides it.
 func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
 	nameSubject := s.Intakes[v.Kind].NameSubject
 	if nameSubject == nil || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {

@@ -84,8 +84,8 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 	return all, nil
 }
 
-// MayReadUpload reports whether the user may read an attachment that belongs to no case yet. Only its uploader may. One who has
-// lost a post since must still hold a post in the same unit that is not read-only.
+// MayReadUpload reports whether the user may read an attachment that belongs to no case yet. Only its uploader may. An uploader who has
+// lost a post since the upload must still hold a post, other than a read-only one, in the attachment's unit.
 func MayReadUpload(who *access.Principal, a record.Attachment) bool {
 	tenure := who.Tenure()
 	acts := func(r procedure.Role) bool { return !r.IsReadOnly() }

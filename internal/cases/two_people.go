@@ -22,8 +22,8 @@ type twoPersonStep struct {
 	earlier []record.Act
 }
 
-// twoPersonStepOf returns the earlier acts that somebody other than c's author must have done (confirmed or co-signed answers, or
-// else the filing), and how strictly that is checked. There are none unless c is a deciding answer to t.
+// twoPersonStepOf returns the two-person check for command c on t: its strictness, and the earlier acts that another person must have done.
+// These are the answers that t confirms or co-signs, or else the filing. There are no acts unless c is an answer that decides t.
 func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
 	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
@@ -54,7 +54,7 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 }
 
 // strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control. Only a witness
-// of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the answer is only marked.
+// of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the case only gets a warning.
 func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
 	switch {
 	case stage.Seat.Role != procedure.Witness:
@@ -65,8 +65,8 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 	return access.RefuseAlways
 }
 
-// accountNotes returns the warnings that one person may control two accounts of a case: those that will enter its ballots, and
-// those that passed a two-person step and have not been verified since.
+// accountNotes returns warnings that one person may control two accounts in a case. They concern the accounts that will enter its ballots,
+// and the accounts that took part in a two-person step and whose owners have not been verified (核实本人) since.
 func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	notes, err := s.ballotEntryNotes(ctx, m)
 	if err != nil {
@@ -98,8 +98,8 @@ func (m Loaded) admitsNewAccounts(title string) bool {
 	})
 }
 
-// ballotEntryNotes returns a warning, while a poll or an election runs, if the accounts that will enter its ballots do not count as two
-// people yet.
+// ballotEntryNotes returns a warning if one person may control two of the accounts that will enter a running poll's or election's ballots.
+// It returns nil where separation of duties is not enforced.
 func (s *Service) ballotEntryNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	if len(m.proc.Witnesses) == 0 || !m.Case.State.Open() {
 		return nil, nil

@@ -17,7 +17,7 @@ type TypedForm struct {
 }
 
 // TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses unless the
-// user holds the stage's open task and that task takes a form.
+// user holds the stage's first open task and that task takes a form.
 func (s *Service) TypedForm(ctx context.Context, number, stage string, typed json.RawMessage) (TypedForm, error) {
 	m, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {

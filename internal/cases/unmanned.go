@@ -41,8 +41,8 @@ func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bo
 	return allDisabled(users), err
 }
 
-// specifyUnmannedCause returns text, the sentence of e, with a TaskUnmanned event's "vacant or disabled" narrowed to the cause on
-// that day. text is unchanged if a holder of that day can act now. It is also unchanged in a closed case, because merges and
+// specifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled" by the cause that
+// applied on e's day. It leaves text unchanged if a holder of that day can act now, and in a closed case, because later merges and
 // appointments go on changing the posts of past days.
 func (s *Service) specifyUnmannedCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked

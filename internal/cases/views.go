@@ -128,7 +128,7 @@ type Needs struct {
 	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
 	Least      int         `json:"least,omitempty"`    // the fewest days of display that repair the defect
 	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
-	Revises    bool        `json:"revises,omitempty"`  // the answer is there to change the form, and the others of its task leave it alone
+	Revises    bool        `json:"revises,omitempty"`  // this answer must change the form; the task's other answers do not change it
 	Join       bool        `json:"join,omitempty"`     // the answer must name the case to join
 	// Opens is the procedure of a child case. The answer comes with its form, which /tasks/{id}/check validates.
 	Opens procedure.Kind `json:"opens,omitempty"`
@@ -194,7 +194,7 @@ type Verification struct {
 	Broken []Broken `json:"broken"`
 }
 
-// VerificationOf converts the store's result to the API's.
+// VerificationOf converts the store's result of verifying a case's hash chain to the API's type.
 func VerificationOf(found record.Verification) Verification {
 	v := Verification{OK: found.IsIntact(), Events: found.Events, Head: found.Head, Broken: []Broken{}}
 	for _, b := range found.Broken {
@@ -220,8 +220,7 @@ type ActionResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath sets Where to the URL of a pending command, under the path prefix commands, and reports whether the command is
-// pending.
+// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus the command's id.
 func (r *ActionResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command
@@ -239,8 +238,7 @@ type FilingResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath sets Where to the URL of a pending command, under the path prefix commands, and reports whether the command is
-// pending.
+// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus the command's id.
 func (r *FilingResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// warningsToStore returns the warnings of a check that are stored for the reviewers; never nil. They are stored unencrypted and shown to all who
-// see the case, so those that may speak of a private field are left out. The warnings of a definition may quote any field.
+// warningsToStore returns the warnings in found that may be stored for reviewers; never nil. All who see the case read them unencrypted, so
+// it drops those that may quote a private field. For a definition with any private field it drops all, because each may quote any field.
 func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
 	kept := []procedure.Finding{}
 	private, err := p.Private()
@@ -54,7 +54,7 @@ func (s *Service) loadWarnings(ctx context.Context, m Loaded, filing record.Fili
 	return warnings, nil
 }
 
-// recheck validates the stored application again for an open task (Intake.Recheck), and returns the findings.
+// recheck returns the findings of Intake.Recheck on the stored application at t's stage; nil if t has ended or the intake has no Recheck.
 func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Findings, error) {
 	recheck := s.Intakes[t.Kind].Recheck
 	if recheck == nil || !t.Unfinished() {

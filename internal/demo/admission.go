@@ -21,7 +21,7 @@ type player struct {
 	base       string
 	out        io.Writer
 	clients    map[string]*apiclient.Client
-	number     string
+	number     string // the number of the current case
 	mismatches []error
 	// meanwhile plays the other stories' steps before the clock advances to a moment; nil if there are none.
 	meanwhile func(to time.Time) error
@@ -39,7 +39,7 @@ func newPlayer(ctx context.Context, base string, out io.Writer) *player {
 	return &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 }
 
-// advanceTo moves the demo's clock forward to a moment (2006-01-02 15:04). It fails if the clock is already on a later day.
+// advanceTo runs p.meanwhile, then moves the demo's clock forward to moment (2006-01-02 15:04). It fails if that day has already passed.
 func (p *player) advanceTo(moment string) error {
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
 	if err != nil {
@@ -93,7 +93,7 @@ func (p *player) logf(format string, args ...any) {
 	fmt.Fprintf(p.out, format+"\n", args...)
 }
 
-// expect prints whether got equals want, and records a mismatch.
+// expect prints whether got equals want, labelled with what. If they differ, it appends an error to p.mismatches.
 func (p *player) expect(what string, got, want any) {
 	if got == want {
 		fmt.Fprintf(p.out, "                  ✓ %s：%v\n", what, got)
@@ -131,7 +131,7 @@ func (p *player) expectResult(what, want string) error {
 	return nil
 }
 
-// waitForTask waits until a stage has an open task for a user's first post.
+// waitForTask waits until a stage of the current case has an open task for the first post of the account login, and returns that task.
 func (p *player) waitForTask(login, stage string) (task record.Task, err error) {
 	seat := personOf(login).Posts[0]
 	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
@@ -171,7 +171,7 @@ func (p *player) answerWithFile(login, stage string, answer procedure.Answer, na
 	return p.answerWithBody(login, stage, answer, body)
 }
 
-// answerWithBody waits for a user's task at a stage, and answers it with the other fields in body.
+// answerWithBody waits for login's task at a stage, and answers it. It adds the action and answer to body, and sends that as the request.
 func (p *player) answerWithBody(login, stage string, answer procedure.Answer, body map[string]any) error {
 	c, err := p.clientFor(login)
 	if err != nil {

@@ -16,8 +16,8 @@ const (
 	Training Use = "demo.training"
 )
 
-// Claim marks an empty database with a use, and returns the database's use: the first claim is permanent. It refuses a production
-// database, which would get virtual time and accounts with a public password.
+// Claim marks an empty database for the given use, and returns that use. If the database is already marked, it returns the earlier use.
+// It refuses an unmarked database that has units: that is a production one, and would get virtual time and public passwords.
 func Claim(ctx context.Context, s Seeder, use Use) (Use, error) {
 	for _, earlier := range []Use{Fictional, Training} {
 		if _, claimed, err := s.Setting(ctx, string(earlier)); err != nil || claimed {

@@ -32,7 +32,7 @@ type vote struct {
 	choices      func(all []letter) map[string]ballot.Choice // returns the choices by letter.No; the others do not vote
 	paperBallots int                                         // how many are cast offline, the last one at the door
 	outcome      rules.Outcome
-	why          string // the fraction that decides
+	why          string // the deciding fraction, which the verdict must show
 }
 
 // letter is what a voter gets by post.
@@ -126,7 +126,7 @@ func sampleVotes(p *player) []*vote {
 	}
 }
 
-// chooseFor59Voters returns a vote.choices function: the developer votes yes, and so do the first yes of 58 single-home owners.
+// chooseFor59Voters returns a vote.choices function. The developer votes for; of 58 single-home owners, yes vote for and the rest against.
 func chooseFor59Voters(yes int) func([]letter) map[string]ballot.Choice {
 	return func(all []letter) map[string]ballot.Choice {
 		out := map[string]ballot.Choice{}
@@ -314,6 +314,7 @@ func (v *vote) expectStateAfterVote() error {
 	return v.waitForState(want)
 }
 
+// waitForState waits until the player's current case is in the state want, and prints its status sentence.
 func (v *vote) waitForState(want procedure.CaseState) error {
 	var d apiclient.CaseDetail
 	err := apiclient.WaitUntil(v.ctx, "办件的去向", func() (bool, error) {

@@ -28,7 +28,7 @@ type communityElection struct {
 	mode                                    rules.ElectionMode
 	voters                                  int64
 	sheet                                   rules.CountSheet
-	members                                 int64                          // seats, beside a chair and a deputy
+	members                                 int64                          // seats other than the chair's and the deputy's
 	ballot                                  int                            // the number of the current ballot
 	guest                                   string                         // another community that has one of this roll's voters
 	afterFirstBallot                        func(*communityElection) error // what the first ballot leads to
@@ -73,7 +73,7 @@ type timedStep struct {
 	then   func(*communityElection) error
 }
 
-// playElections advances the clock to each step in turn, and runs the step for every election.
+// playElections advances the clock to each step in turn, and runs the step for every election. It moves their mismatches to the player all.
 func playElections(all *player, races []*communityElection, acts []timedStep) error {
 	for _, act := range acts {
 		if err := all.advanceTo(act.moment); err != nil {
@@ -142,7 +142,7 @@ func (r *communityElection) getBoard() (b electionBoard, err error) {
 	return b, err
 }
 
-// fileProgrammes has each street file the programme that opens its communities' elections, and stores their numbers in races.
+// fileProgrammes has each street file the programme that opens its communities' elections, and sets number and party in each of races.
 func fileProgrammes(p *player, races []*communityElection) error {
 	of := map[string][]*communityElection{}
 	for _, r := range races {
@@ -340,7 +340,7 @@ func (r *communityElection) countBallot() error {
 	return nil
 }
 
-// arrangeSecondBallot sets up a second ballot between the two unelected candidates with the most votes.
+// arrangeSecondBallot schedules a second ballot 7 days after election day, and prepares its count sheet for two unelected candidates.
 func (r *communityElection) arrangeSecondBallot() error {
 	r.form.Next = r.form.Day.AddDays(7)
 	if err := r.submitForm(r.organiser, election.Arrange.Name); err != nil {

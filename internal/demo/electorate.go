@@ -27,7 +27,7 @@ func inventResident(community string, n int) (name, number string) {
 	return name, PersonNumber(fmt.Sprintf("%d%02d%02d", 1940+n%60, 1+n/60%12, 1+5*int(community[1]-'0')+int(community[3]-'0')), n%1000)
 }
 
-// rollFile returns a roll as CSV, with one person a day too young. If guest is set, one voter is from that community.
+// rollFile returns a CSV roll of r.voters voters plus one person who is a day too young. A non-empty guest is the first voter's community.
 func (r *communityElection) rollFile(guest string) ([]byte, error) {
 	var out bytes.Buffer
 	rows := [][]string{{"姓名", "身份证号", "居民小组", "楼栋", "单元", "房号", "类别", "是否登记"},

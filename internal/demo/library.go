@@ -76,7 +76,7 @@ func (p *player) newWalk(s sample) *walk {
 	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, stepsByRound: map[string]flow.Step{}}
 }
 
-// fillForm rebuilds w.form: the fields of stage get sample values that lead along the path; login uploads any attachments.
+// fillForm rebuilds w.form from values. Fields of stage ("" is the filing) get samples, others keep their value; login uploads the files.
 func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	now, err := w.now()
 	form := map[string]any{}
@@ -131,7 +131,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	return err
 }
 
-// fileCase fills the form for the path, and files the case.
+// fileCase shifts the dates of the path w.way to today, fills the form so that the case takes that path, and files the case.
 func (w *walk) fileCase() error {
 	now, err := w.now()
 	if err != nil {
@@ -145,7 +145,7 @@ func (w *walk) fileCase() error {
 	return w.fileStep(w.by, kindOf(w.template), w.form)()
 }
 
-// answerNext answers the first open task on the path, and reports whether there was one.
+// answerNext answers the first open task in d for which the path w.way has an answer, and reports whether it found one. It consumes steps.
 func (w *walk) answerNext(d apiclient.CaseDetail) (bool, error) {
 	for _, t := range d.Tasks {
 		round := fmt.Sprint(t.Stage, "#", t.Round)
@@ -202,7 +202,7 @@ func (w *walk) attachTitled(login, title string) (string, error) {
 	return w.uploadSamplePDF(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
-// answerOne answers the case's next open task on the path, if there is one.
+// fetchAndAnswerNext fetches the case, and answers its next open task on the path, if there is one.
 func (w *walk) answerOne() error {
 	d, err := w.getCase()
 	if err != nil {
@@ -212,7 +212,7 @@ func (w *walk) answerOne() error {
 	return err
 }
 
-// playToEnd answers tasks and skips waits until the case ends or waits for a child case.
+// playToEnd answers tasks and skips waits until the case ends or waits for a child case. An end other than Completed is a mismatch.
 func (w *walk) playToEnd() error {
 	for {
 		d, err := w.getCase()
@@ -283,8 +283,8 @@ func (w *walk) answerAllToday() error {
 	})
 }
 
-// planTemplateCases plans a case of every template, and three reports. Those that registers and indicators count begin early
-// enough to get that far; the others take a step or two.
+// planTemplateCases schedules a case for each of templateSamples, a second matching case, and three residents' reports. Cases that
+// registers and indicators count start early enough to be counted; the others advance only a step or two.
 func (a *agenda) planTemplateCases() {
 	weeks := map[string][]int{
 		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},

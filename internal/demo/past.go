@@ -20,7 +20,7 @@ const (
 // lastWeek is the number of the last week of the past.
 const lastWeek = 20
 
-// week returns the Wednesday n weeks after 2026-04-15. Stories act only then, because each jump of the clock wakes all cases.
+// week returns the Wednesday n weeks after 2026-04-15. Stories act only on these days, because each jump of the clock wakes all cases.
 func week(n int) calendar.Date { return mustParseDate("2026-04-15").AddDays(7 * n) }
 
 // agenda holds the remaining steps of the stories that make up the demo's past.

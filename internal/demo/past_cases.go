@@ -51,7 +51,7 @@ func (p *player) answerStep(stage string, answer procedure.Answer, opinion strin
 	}
 }
 
-// awaitChildStep returns a step that waits until a case of a kind exists, so that the clock does not advance first.
+// awaitChildStep returns a step that waits until any case of kind exists, so that a child case is opened before the clock advances.
 func (p *player) awaitChildStep(kind procedure.Kind) func() error {
 	return func() error {
 		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
@@ -161,7 +161,7 @@ func (a *agenda) planAdmission(m application) {
 	a.planInWeek(m.week+9, p.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
-// transferToLeaver transfers the formal review to a new colleague, and disables that account without a handover.
+// transferToLeaver creates an account, transfers the formal review to it, and disables it without a handover, so that the task is stuck.
 func (p *player) transferToLeaver() error {
 	const login = "office.gu"
 	task, err := p.waitForTask("office.qian", "formal-review")

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// planSecondPost gives a suggested account a second post: the director of 槐荫社区 is also a grid worker.
+// planSecondPost schedules the appointment of 槐荫社区's director as a grid worker too, so that a visitor can try an account with two posts.
 func (a *agenda) planSecondPost() {
 	a.planInWeek(lastWeek, a.sendStep("admin.shui", http.MethodPost, "/posts",
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))

@@ -24,7 +24,7 @@ func (p *player) registerSupplierStep(who contracts.Provider) func() error {
 	}
 }
 
-// inquiryStep returns a step in which the supplier who signs in and sends an inquiry (询问) about the current purchase.
+// inquiryStep returns a step in which the given supplier signs in and sends an inquiry (询问) about the current purchase.
 func (p *player) inquiryStep(who contracts.Provider, question string) func() error {
 	return func() error {
 		c := apiclient.New(p.base)

@@ -71,6 +71,7 @@ func (b *buyer) answerAndAttach(login, stage string, answer procedure.Answer, op
 	return b.answerWithFile(login, stage, answer, "附件.pdf", opinion, nil)
 }
 
+// getSchedule fetches the dates of the current purchase, by DayStep.Key.
 func (b *buyer) getSchedule() (map[string]procedure.DayStep, error) {
 	var plan struct{ Line []procedure.DayStep }
 	err := b.get(buyerLogin, "/cases/"+b.number+"/days", &plan)
@@ -206,7 +207,7 @@ func (b *buyer) evaluateAndAward() error {
 	return b.answer(buyerLogin, purchase.Losers.Name, procedure.Submit, "")
 }
 
-// playChallenge files and rejects a 质疑, and checks that the signing waits for the answer.
+// playChallenge files a supplier's challenge (质疑), checks that the contract cannot be signed meanwhile, and has the street reject it.
 func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-02 10:00"); err != nil {
 		return err

@@ -47,7 +47,7 @@ func (b *buyer) registerContract() error {
 	return nil
 }
 
-// addLedgerEntry posts an entry to the contract's ledger, and refreshes b.contract. part is the entry's JSON field.
+// addLedgerEntry posts an entry to the contract's ledger, and refreshes b.contract. part is the kind of entry, such as "work" or "payment".
 func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	body := map[string]any{part: entry}
 	var now contractPage // fields that the response omits must not keep their old values
@@ -58,7 +58,7 @@ func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	return nil
 }
 
-// recordWork has each community's director enter a service record for a part of the contract.
+// recordWork has each community's director enter a service record for the contract's milestone number part, counted from 1.
 func (b *buyer) recordWork(part int, day calendar.Date) error {
 	for i, login := range directors[:len(b.form.Communities)] {
 		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}
@@ -69,7 +69,7 @@ func (b *buyer) recordWork(part int, day calendar.Date) error {
 	return nil
 }
 
-// acceptPart records a part's acceptance in the contract ledger and then in the case. bad names an item that fails, if any.
+// acceptMilestone records the acceptance of milestone number part in the ledger, then in the case. bad names a failing item, or is "".
 func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
 	a := contracts.Acceptance{Milestone: part, Day: day, Asked: 40, Satisfied: 38, Opinion: "送餐准时，助浴预约不便",
 		Group: []string{"示例-金经办", "示例-陶主任"}}
@@ -92,7 +92,7 @@ func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
 	return b.answerWithForm(purchase.Acceptance.Name, procedure.Submit)
 }
 
-// payPart checks that milestone number part is due by the date last and that one fen too much is refused, then pays it on day.
+// payMilestone checks that milestone number part must be paid by the date last and that one fen too much is refused, then pays it on day.
 func (b *buyer) payPart(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)

@@ -8,7 +8,7 @@ import (
 // playService accepts and pays both milestones of the contract. In the first, an item fails and is rectified before the payment.
 func (b *buyer) playService() error {
 	for i, part := range []struct {
-		accept, pay string // the last day for the payment
+		accept, pay string // the moment of the acceptance; the last day for the payment
 		bad         bool
 	}{{"2027-06-02 10:00", "2027-07-02", true}, {"2027-12-02 10:00", "2028-01-03", false}} {
 		if err := b.advanceTo(part.accept); err != nil {

@@ -40,7 +40,7 @@ func (v *vote) carryOut() error {
 	)
 }
 
-// advanceToEvening moves the demo's time to the evening so many days from now.
+// advanceToEvening moves the demo's clock to 19:00 on the day that is the given number of days from today.
 func (v *vote) advanceToEvening(days int) error {
 	now, err := v.now()
 	if err != nil {
@@ -49,7 +49,7 @@ func (v *vote) advanceToEvening(days int) error {
 	return v.advanceIfBefore(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
 }
 
-// expectDisplayPeriod checks that 居务公开 lasts the legal 15 days, not counting the first.
+// expectDisplayPeriod waits until 居务公开 has begun, and checks that it lasts at least the legal 15 days, not counting the first.
 func (v *vote) expectDisplayPeriod() error {
 	v.player.number = v.number
 	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {

@@ -161,8 +161,8 @@ func personOf(login string) Person {
 	return people[slices.IndexFunc(people, func(p Person) bool { return p.Login == login })]
 }
 
-// Seed fills an empty database with the district. It does nothing when the district is complete, and finishes what an earlier
-// seeding left undone. It leaves the database of a training district alone.
+// Seed fills an empty database with the demo district, or finishes an interrupted seeding; hash hashes the accounts' password.
+// It does nothing if the district is complete, or if the database belongs to a training district.
 func Seed(ctx context.Context, s Seeder, hash func(password string) (string, error)) error {
 	if _, done, err := s.Setting(ctx, seededSetting); err != nil || done {
 		return err

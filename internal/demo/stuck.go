@@ -26,8 +26,8 @@ type incidentStory struct {
 // openCase is a case that its applicant withdraws at the end.
 type openCase struct{ login, number string }
 
-// Stuck causes one incident of each kind on a running demo, prints the list, repairs each through the API and shows that none
-// remains. It returns an error for every kind that is not detected or not repaired.
+// Stuck causes one incident of each kind on the demo server at the URL base, prints the list to out, and repairs each through the API.
+// It advances the demo's clock by weeks. It returns an error for every kind that is not detected or not repaired.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	s := &incidentStory{player: newPlayer(ctx, base, out)}
 	now, err := s.now()
@@ -47,7 +47,7 @@ func (s *incidentStory) advanceBy(d time.Duration) error {
 	return s.setClock(now.Add(d))
 }
 
-// fileApplication files an admission case titled what for one community, makes it current, and adds it to s.toWithdraw.
+// fileApplication files an admission case with what in its title, and returns its number. It sets s.number and adds to s.toWithdraw.
 func (s *incidentStory) fileApplication(what, community string) (string, error) {
 	now, err := s.now()
 	if err != nil {
@@ -63,7 +63,7 @@ func (s *incidentStory) fileApplication(what, community string) (string, error) 
 	return number, nil
 }
 
-// proposePoll proposes a vote of eight households, up to the display of its roll.
+// proposePoll files a poll of eight households with what in its title, and plays it until its roll is on display.
 func (s *incidentStory) proposePoll(what string) (*vote, error) {
 	v := &vote{player: s.player, name: what, organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong",
 		roll: HuaiyinHouseholds()[:8], form: sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。")}

@@ -74,7 +74,7 @@ func (s *incidentStory) waitForWorkers() error {
 	})
 }
 
-// applyRepair has the operator apply the remedy in order, a request body, to t's case. 督查 confirms an irreversible remedy.
+// applyRepair has the operator apply a remedy to t's case, and 督查 confirm it if needed. order is the request body, and is modified.
 func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) error {
 	var r struct {
 		Results []struct {
@@ -137,7 +137,7 @@ func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any
 	return nil
 }
 
-// expectNoneListed records a mismatch if the incident list still has an incident of the story's cases.
+// expectNoneListed prints the remaining incidents, and records a mismatch if any is the story's. Unstaged "silent" ones do not count.
 func (s *incidentStory) expectNoneListed() error {
 	for _, t := range s.incidents {
 		fmt.Fprintf(s.out, "  【%s】%s\n", t.KindTitle, t.How)
@@ -203,7 +203,7 @@ func (s *incidentStory) withdrawOpenCases() error {
 	return nil
 }
 
-// removeFaults switches off all faults and restores the changed accounts, even if the context is cancelled.
+// removeFaults switches off all faults and restores the changed accounts, even if s.ctx is cancelled. s.ctx is unusable afterwards.
 func (s *incidentStory) removeFaults() error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), 30*time.Second)
 	defer cancel()

@@ -10,8 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// makeSlowIncidents causes the incidents that take weeks: a poll that cannot pass, a notice shown too briefly, and a silent
-// expert.
+// makeSlowIncidents causes the incidents that take weeks: a poll that cannot pass, a notice shown too briefly, an expert's missing reply.
 func (s *incidentStory) makeSlowIncidents() error {
 	s.logf("一、制造卡点。先做要等几周的：")
 	lost, err := s.proposePoll("不可能通过的表决")
@@ -288,7 +287,7 @@ func (s *incidentStory) makeRepeatedReturns() error {
 	return nil
 }
 
-// breakProgram stops the workers and breaks one detector, which does not affect the others, and prints the incident list.
+// breakProgram stops the workers and breaks one detector. It then waits until all incidents are detected, and prints them.
 func (s *incidentStory) breakProgram() error {
 	s.registerExpectedIncident("sweeping", "", func(t *stagedIncident) error { return s.setFault("detector", "", false) })
 	s.registerExpectedIncident("no_worker", "", func(t *stagedIncident) error { return s.setFault("workers", "", false) })

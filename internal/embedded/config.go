@@ -102,8 +102,7 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 
 const schedulerWorkers = 32
 
-// newEngine builds the engine and binds its listeners. ports has one port for each of the engine's services, the
-// frontend's first.
+// newEngine builds the Temporal server and binds its listeners. ports has one port for each of its services, the frontend's first.
 func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger log.Logger) (temporal.Server, error) {
 	frontend := net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
 	off := config.HistoryArchival{State: "disabled"}
@@ -155,8 +154,8 @@ func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []in
 	return engine, nil
 }
 
-// pickPorts finds n free ports on the loopback address; a first port other than 0 is taken as it is. All are held at
-// once, so that they differ, and released just before the engine binds them.
+// pickPorts returns n different free ports on the loopback address. If first is not 0, it is the first port, and an error if it is in use.
+// The ports are released on return, for the engine to bind.
 func pickPorts(n, first int) ([]int, error) {
 	ports := make([]int, 0, n)
 	for i := range n {

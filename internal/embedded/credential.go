@@ -82,7 +82,7 @@ func (mutualTLS) GetExpiringCerts(time.Duration) (expiring, expired encryption.C
 // Credential returns what a client must present and trust: certificate and private key in one PEM text.
 func (s *Server) Credential() string { return s.tls.credential }
 
-// TLS returns the configuration with which a client is admitted.
+// TLS returns a copy of the TLS configuration that a client needs to connect to the engine.
 func (s *Server) TLS() *tls.Config { return s.tls.config.Clone() }
 
 // writeCredential writes the engine's address and credential to CredentialFile, for the owner only. It removes the file first, because

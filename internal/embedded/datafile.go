@@ -116,7 +116,7 @@ func (d dataFile) removeLeftovers() error {
 	return nil
 }
 
-// create builds the data file under a temporary name, fsyncs it and renames it.
+// create builds the data file under a temporary name, fsyncs it and renames it. It refuses a folder with a non-empty write-ahead log.
 func (d dataFile) create(ctx context.Context) error {
 	// The log of a data file that has vanished may hold the last changes, and would be replayed onto a new file.
 	if info, err := os.Stat(d.path() + "-wal"); err == nil && info.Size() > 0 {
@@ -134,8 +134,8 @@ func (d dataFile) create(ctx context.Context) error {
 	return nil
 }
 
-// buildFresh creates the temporary file with the schema and the stamp, and lets fill, if not nil, add to it. It uses no journal and no
-// fsync, because a partial file is discarded; publishFresh syncs it.
+// buildFresh creates the temporary file with this build's schema and stamp (schema hash and engine version), and then calls fill, if not
+// nil. It uses no journal and no fsync, because a partial file is discarded; publishFresh syncs it.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
 	file, err := os.OpenFile(d.temporaryPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)

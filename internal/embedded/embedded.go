@@ -83,7 +83,7 @@ func (s *Server) Stop() error { return s.stop() }
 // Every error has an *Error in its chain.
 func Start(ctx context.Context, o Options) (*Server, error) { return start(ctx, o, pickPorts) }
 
-// start locks the data folder and starts the engine. pick supplies the ports; tests replace it.
+// start implements Start. pick returns n free ports, of which the first is first unless that is 0; tests replace pick.
 func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error)) (*Server, error) {
 	o, port, err := o.withDefaults()
 	if err != nil {
@@ -101,7 +101,7 @@ func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error
 	return startLocked(ctx, o, port, lock, pick)
 }
 
-// withDefaults validates the options, and returns them with the defaults filled in, and the frontend's port.
+// withDefaults validates o. It returns o with the defaults (a new credential among them), and the frontend's port, or 0 for any port.
 func (o Options) withDefaults() (Options, int, error) {
 	if o.Dir == "" {
 		return o, 0, newError(CodeOptions, nil, "未指定数据目录")
@@ -142,8 +142,8 @@ func (o Options) namespaces() map[string]time.Duration {
 	return all
 }
 
-// startLocked runs the engine on a locked folder. It owns the lock: on failure the lock is released once nothing of
-// the engine is left running.
+// startLocked prepares the data file and the namespaces, starts the engine, waits until it serves, and writes CredentialFile.
+// It takes over the folder's lock: after a failure it releases the lock once no part of the engine is running.
 func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pick func(n, first int) ([]int, error)) (*Server, error) {
 	release := func(err error) error { return errors.Join(err, lock.release()) }
 	b, err := currentBuild()

@@ -89,7 +89,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 
 var errBroken = errors.New("the copy is not sound")
 
-// copyTable replaces a table's rows in the new database with the old one's, if it has any, in the stored columns that both have.
+// copyTable replaces a table's rows in the new database with the old rows, in the stored columns that both have. It skips an empty table.
 func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	columns, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_xinfo(?1, 'main') AS n
 		JOIN pragma_table_xinfo(?1, 'old') AS o ON o.name = n.name AND o.hidden = 0

@@ -12,8 +12,8 @@ type lostData []string
 
 func (l lostData) Error() string { return "the new schema lacks " + strings.Join(l, ", ") }
 
-// requireNoLoss returns lostData if copying would leave behind a row, or a value other than NULL. The engine may have renamed what seems
-// dropped. Virtual tables and generated columns are computed anew. It only reads.
+// requireNoLoss returns lostData if an old table or column has data and is absent from the new schema, where it may merely have
+// another name. It ignores virtual tables and generated columns, which are computed anew. It writes nothing.
 func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	tables, err := queryStrings(ctx, conn, `SELECT name FROM pragma_table_list
 		WHERE schema = 'old' AND type = 'table' AND name NOT LIKE 'sqlite\_%' ESCAPE '\' ORDER BY name`)
@@ -34,7 +34,7 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	return nil
 }
 
-// findLostData names an old table, or those of its columns, that have data and are absent from the new schema.
+// findLostData returns Chinese labels for the old table, or else for its columns, if they have data and are absent from the new schema.
 func findLostData(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
 	note := func(name, condition string) error {
 		found, err := queryStrings(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", quoteIdentifier(table), condition), name)

@@ -18,8 +18,7 @@ func NewBatches(c client.Client, queue, workflow, signal string) *Batches {
 	return &Batches{c, queue, workflow, signal}
 }
 
-// StartBatch starts a batch's workflow, or signals the running one to check for work again before it
-// ends.
+// StartBatch starts the workflow of the ops.Batch with that id, or signals the running one to check for work again before it ends.
 func (b *Batches) StartBatch(ctx context.Context, id string) error {
 	name := "batch:" + id
 	if _, err := b.client.SignalWithStartWorkflow(ctx, name, b.signal, nil, client.StartWorkflowOptions{ID: name, TaskQueue: b.queue}, b.workflow, id); err != nil {

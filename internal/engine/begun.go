@@ -70,7 +70,7 @@ func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []stri
 	return numbers, err
 }
 
-// Terminate terminates the workflow run that in describes, unless it has ended. It keeps the history and does not change the store.
+// Terminate terminates the run in.Run (the latest if empty), unless it has ended. It keeps the history and does not change the store.
 func (m *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: operatorIdentity(by), Reason: by.Reason})

@@ -126,8 +126,7 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 	return nil
 }
 
-// toRefusal converts an engine error to a *procedure.Error if it is a refusal or the workflow has ended. Other errors pass
-// through.
+// toRefusal converts a workflow's refusal to a *procedure.Error, and NotFound to procedure.CaseOver. Other errors pass through.
 func toRefusal(err error) error {
 	if app, ok := errors.AsType[*temporal.ApplicationError](err); ok && app.HasDetails() {
 		var kind string
@@ -143,8 +142,7 @@ func toRefusal(err error) error {
 
 func isNotFound(err error) bool { return errors.As(err, new(*serviceerror.NotFound)) }
 
-// Tell sends a signal to open cases, for example that the demo clock or the calendar changed. It skips cases that
-// have just ended.
+// Tell sends a signal, such as "the calendar changed", to each of the cases. It skips ended cases, and continues after an error.
 func (e *Engine) Tell(ctx context.Context, numbers []string, signal string, payload any) error {
 	var errs []error
 	for _, number := range numbers {

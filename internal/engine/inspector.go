@@ -108,7 +108,7 @@ func (m *Inspector) eachWorkflow(ctx context.Context, query string, f func(*work
 	}
 }
 
-// Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false if there is none.
+// Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false without a workflow.
 func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
@@ -176,7 +176,7 @@ func (m *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enum
 	return nil, nil
 }
 
-// Retry retries every pending activity of a case now and resets its attempt count. A paused activity is resumed.
+// Retry retries or resumes every pending activity of a case now, and resets its attempt count. It refuses a case that has none.
 func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRequest) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		service := m.client.WorkflowService()
@@ -191,7 +191,7 @@ func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRe
 	})
 }
 
-// Hold pauses the pending activities of a case until Retry.
+// Hold pauses the pending activities of a case until Retry is called. It refuses a case that has none.
 func (m *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		_, err := m.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: m.namespace, Execution: at,

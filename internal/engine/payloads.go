@@ -28,8 +28,8 @@ func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 	return ids, nil
 }
 
-// EachPayload calls f with the payloads, as the engine stores them, in the history of a workflow's latest run: all that a replay reads. known
-// is false if there is no such workflow.
+// EachPayload calls f with each stored (still encrypted) payload in the history of a workflow's latest run, except search attributes.
+// These are all the payloads that a replay reads. known is false if there is no such workflow.
 func (m *Inspector) EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error) {
 	for history := m.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
 		event, err := history.Next()

@@ -30,9 +30,9 @@ const (
 	wholePage    = 256
 )
 
-// Progress reports whether the history of the workflow run in has reached case event seq, and whether it is damaged. It reads
-// backwards to that event, or to the start if whole is set. It needs no worker: events leave a workflow only in update replies and
-// as input of the activity Record. An undecodable payload is damage too, since a program starts only with all keys still in use.
+// Progress reports whether the history of run in.Run has reached the case event numbered seq, and whether that history is damaged. It
+// reads backwards to that event, or to the start if whole is set. A gap, an unreadable page or an undecodable payload is damage (a program
+// starts only with all keys in use). It needs no worker: events leave a workflow only in update replies and as input of Record.
 func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
@@ -114,8 +114,8 @@ func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, er
 	return recorded, err
 }
 
-// decodeCaseEvents returns the case events in e, and the last sequence number that e proves to be in the event log. Call it newest
-// first with one written map: it notes there, by scheduling event, which activities succeeded, and reads that in later calls.
+// decodeCaseEvents returns the case events in history event e, and the last sequence number that e proves to be in the event log, or 0.
+// Pass the history newest first, with one map as written: the calls note there which activities succeeded, by their scheduling event's id.
 func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:

@@ -18,8 +18,8 @@ const stoppedForRebuild = "按记录重建，随即由新的一次运行接着�
 // RebuildLimit is how long a case may be without a run after StopForRebuild. Commands wait meanwhile; afterwards the case counts as lost.
 const RebuildLimit = 3 * time.Minute
 
-// StopForRebuild terminates a case's workflow run, and returns the events that it emitted after sequence number head, up to the
-// first gap. The caller must append them to the event log before reading it: the processes that received them may do so much later.
+// StopForRebuild terminates a case's latest run, and returns its events after sequence number head, up to the first gap. The caller must
+// append those events before it reads the event log, because the processes that first received them may append them much later.
 func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
 	id := procedure.WorkflowID(number)
 	by.Reason = stoppedForRebuild
@@ -53,7 +53,7 @@ func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int6
 // errBetweenRuns is no refusal: the command stays pending, and is sent to the next run.
 var errBetweenRuns = errors.New("the case is being rebuilt")
 
-// explainMissingRun returns why a command found no running workflow: the case is over, is being rebuilt, or the engine lost it.
+// explainMissingRun returns the error for a command that found no running workflow: CaseOver, errBetweenRuns or ErrEngineLost.
 func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 	state, err := e.record.CaseState(ctx, number) // a workflow records the end of its case before it ends
 	if err != nil {

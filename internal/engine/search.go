@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// EnableSearch enables search attributes for cases started from now on. It creates those that the namespace does not have;
-// if an operator has already created them, no permission to do so is needed.
+// EnableSearch enables search attributes for cases started from now on. It creates those that the namespace lacks, and waits up to
+// 90 seconds until they work. If an operator has already created them, it needs no permission to create any.
 func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second) // its servers hear of new ones within a minute
 	defer cancel()

@@ -18,7 +18,7 @@ func NewSweeper(c client.Client, queue, workflow string) *Sweeper {
 	return &Sweeper{c, queue, workflow}
 }
 
-// Sweep starts the sweep with an id, or joins it if it is running, and waits until it or ctx ends.
+// Sweep starts a run of all incident detectors under id, or joins the running one with that id, and waits until the run or ctx ends.
 func (s *Sweeper) Sweep(ctx context.Context, id string) error {
 	run, err := s.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
 		ID: "sweep:" + id, TaskQueue: s.queue,

@@ -43,7 +43,7 @@ type Dispatcher struct {
 
 const queueBatch = 200
 
-// Dispatch starts a goroutine that sends the due webhooks of each active subscription, unless this process has one. It does not wait.
+// Dispatch starts, for each active subscription that has none running, a goroutine that queues and sends its webhooks. It does not wait.
 func (d *Dispatcher) Dispatch(ctx context.Context) error {
 	all, err := d.Queue.Subscriptions(ctx, "")
 	for _, sub := range all {
@@ -67,7 +67,7 @@ func (d *Dispatcher) Dispatch(ctx context.Context) error {
 // Wait returns when what Dispatch has started is done.
 func (d *Dispatcher) Wait() { d.running.Wait() }
 
-// serve sends the pushes of a subscription until none is due.
+// serve queues a subscription's new events as pushes (webhook deliveries), and sends pushes until none is due.
 func (d *Dispatcher) serve(ctx context.Context, sub record.Subscription) error {
 	for {
 		more, err := d.enqueueAndSend(ctx, sub.Account, sub.ID)

@@ -40,7 +40,8 @@ type attempt struct {
 
 func (a attempt) retryHistory() retry.History { return retry.History{Failures: a.push.Failures} }
 
-// send posts a push. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
+// send posts a push and stores the response's status and Retry-After in a. It fails without posting if a is withheld or the URL is not
+// allowed. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
 func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attempt) error {
 	if a.withheld {
 		return errors.New("这个对接系统已经无权查看该办件，没有发送")
@@ -74,6 +75,7 @@ func newSignedRequest(ctx context.Context, sub record.Subscription, p record.Pus
 	return webhook.NewRequest(ctx, sub.URL, p.ID, p.Body, now, secrets...)
 }
 
+// explainRequestError returns a Chinese text for the delivery log that says why a request failed, without quoting the URL.
 func explainRequestError(err error) string {
 	if channel.IsInternalAddress(err) {
 		return "接收地址属于内部网络，它的网段也要写进 GONGZHI_WEBHOOK_HOSTS"

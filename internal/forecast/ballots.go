@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// judgeBallot simulates the activity CountBallot. It returns nextCount, with Unvetted set if the event log shows write-in
-// candidates vetted after it. For a revised count that the log does not have, it returns the previous count unchanged.
+// judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
+// write-in candidates were vetted after that count. If o.Revised is set and the log has no new count, it returns the previous count.
 func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
@@ -37,7 +37,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	return j
 }
 
-// recordedCountRefusal returns why a poll's count was refused, if the event log repeats the latest 计票 task, and otherwise "".
+// recordedCountRefusal returns why the real case refused the poll count now simulated, as shown by a repeated 计票 task, or "".
 func (p *simulation) recordedCountRefusal() string {
 	played, all := p.countAndWitnessTasks(p.timeline.events), p.countAndWitnessTasks(p.Events)
 	if n := len(played); n > 0 && n < len(all) && all[n-1].Stage == "count" && all[n].Stage == "count" {
@@ -46,7 +46,7 @@ func (p *simulation) recordedCountRefusal() string {
 	return ""
 }
 
-// countAndWitnessTasks returns the tasks that the events opened in the stages count (计票) and witness (监票), in order.
+// countAndWitnessTasks returns the tasks that events opened in the stages count and witness, in order, except for added signers.
 func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range events {
 		if e.Type != procedure.TaskOpened {

@@ -71,7 +71,7 @@ type simulation struct {
 	beyondHorizon bool   // the case does not end within maxYears
 }
 
-// Of simulates a case from now on and returns the forecast.
+// Of replays a case's past, simulates its future with the assumed answer days, and returns the forecast. A bad replay is ErrDiffers.
 func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
 	p := newSimulation(ctx, c, now)
 	p.assumed = assumed
@@ -161,7 +161,7 @@ func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
-// sendCommand runs a command on the simulated workflow at the current case time, and adds the resulting events to the timeline.
+// sendCommand runs c on the simulated workflow at the current case time, and updates the timeline and p.facts with the result.
 func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()

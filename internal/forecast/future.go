@@ -76,7 +76,7 @@ func (p *simulation) horizon() (time.Time, string) {
 	return p.now.AddDate(maxYears, 0, 0), ""
 }
 
-// answerTime returns when a task is assumed to be answered. A time in the past means at once.
+// answerTime returns when the forecast answers t: at 10:00 on the assumed day, else an hour before it is due, else when it opened.
 func (p *simulation) answerTime(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
@@ -93,8 +93,8 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask gives t its first forward answer that given does not list for the same question, and adds it to given. It marks an
-// optional task unused instead. If no answer can be assumed or the workflow refuses, it sets p.dependsOn, ending the simulation.
+// answerTask answers t with the first option that moves the case on and is not yet in given for this question, and adds it to given.
+// An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets p.dependsOn to end the simulation.
 func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""

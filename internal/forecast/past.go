@@ -19,7 +19,7 @@ var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
 // dateNeutralActions change no date, so the replay skips them. The simulation uses the calendar in force anyway.
 var dateNeutralActions = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}
 
-// replayPast repeats the recorded commands and signals, and checks that they lead to the same open tasks with the same due days.
+// replayPast replays the recorded commands and signals up to p.now. It returns ErrDiffers if one is refused or open tasks differ.
 func (p *simulation) replayPast(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
@@ -57,7 +57,7 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 	return record.err
 }
 
-// advanceTo moves case time forward to at. It jumps to another day, so that overdue timers fire at at, as after a worker outage.
+// advanceTo moves case time forward to at. If at is on a later day, the clock jumps, so the timers in between all fire only then.
 func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 	now := p.caseTime(ctx)
 	switch {

@@ -75,8 +75,8 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 	return p.Holders[0]
 }
 
-// fillForm replaces the checker's symbolic dates and units in form by real ones, stores the form in r.form, and returns the
-// case's facts with totals. A date field of stage gets a day 30 days ahead; one of another stage keeps its earlier value.
+// fillForm puts real dates and units into a copy of the checker's form, stores it in r.form, and returns the case's facts with totals.
+// An unset date of stage becomes 30 days after now, or after the date that bounds it. That of another stage keeps its earlier value.
 func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.Clone(form)
 	for i, v := range form {
@@ -108,7 +108,7 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 	return &procedure.Amended{Title: facts.Title, Facts: raw}
 }
 
-// takeStep removes and returns the path's next step for the definition's step named line, or nil if the path does not reach it.
+// takeStep removes from r.left and returns the next step of the definition step named line, or nil if none precedes a NoAnswer step.
 func (r *rehearsal) takeStep(line string) *flow.Step {
 	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
 	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
@@ -214,7 +214,7 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }
 
-// Diary returns a readable transcript of events, without lines that only repeat another.
+// Diary returns a readable transcript of events. It omits stage entries, exits and clocks, ends of waits, and changes of due dates.
 func Diary(events []procedure.Event) []procedure.DiaryLine {
 	lines := []procedure.DiaryLine{}
 	ofStage := map[string]bool{}

@@ -19,7 +19,7 @@ type timeline struct {
 	tasks       map[string]*task
 	waits       map[string]*span
 	rounds      map[string]int // how often a unit was asked in a stage, and how often something was waited for
-	counts      int            // of ballots
+	counts      int            // the number of BallotCounted events so far
 	provisional bool
 	outcome     *procedure.Outcome
 	ended       calendar.Date
@@ -55,7 +55,7 @@ func decodePayload[P any](d *timeline, e procedure.Event) (p P) {
 	return p
 }
 
-// nextStepID increments a unit's count of rounds in the stage or wait what, and returns the round's id, such as review#2.
+// nextStepID counts one more round for unit in the stage or wait named what, and returns that round's id, such as review#2.
 func (d *timeline) nextStepID(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
@@ -97,6 +97,7 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 	}
 }
 
+// updateTask applies a task's event to t: it was moved, blocked, unblocked, redated, answered, closed or reopened.
 func (d *timeline) updateTask(t *task, e procedure.Event) {
 	switch e.Type {
 	case procedure.TaskMoved:
@@ -153,7 +154,7 @@ func (d *timeline) forgetEnded() {
 	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
 }
 
-// steps returns the steps of the forecast. The tasks of several units in one round form one step.
+// steps returns the forecast's steps, one for each wait and each round of a stage, whichever units it asks. It omits unused tasks.
 func (d *timeline) steps() []procedure.ForecastStep {
 	var steps []procedure.ForecastStep
 	for _, s := range d.spans {

@@ -97,8 +97,8 @@ func (p *simulation) signalChannel(ctx workflow.Context, name string) workflow.C
 	return p.signals[name]
 }
 
-// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. Record adds its
-// events to the timeline, Plan calls the real planner, and an activity that is not listed returns nil.
+// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. The activity Record adds
+// its events to the timeline. The activity Plan calls the real planner and keeps only red-card alarms. Unknown activities return nil.
 func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":

@@ -9,10 +9,10 @@ import (
 
 // Address is the location of a home, parsed from one text such as 示例花园1号楼1单元101室.
 type Address struct {
-	Place         // without a Room: the text could not be cut
+	Place         // its Room is empty if the text could not be parsed
 	Bare   int    // how many numbers stand there without a word between them that says what they count: 3 of 1-1-101
 	estate string // what stands before the building
-	word   string // behind its number: 号楼
+	word   string // the word after the building's number, such as 号楼
 	// House: the home is a house with a number in a street. The street is its Building, and the number its Room.
 	House bool
 }
@@ -82,14 +82,14 @@ func readAddress(text string) Address {
 	return a
 }
 
-// isOnFloor reports whether the number of a room begins with that of its floor.
+// isOnFloor reports whether a room's number is the floor's number followed by two digits, as 1201 is for floor 12.
 func isOnFloor(floor, room string) bool {
 	floor, room = trimZeros(floor), trimZeros(strings.TrimRight(room, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 	return len(room) > 2 && room[:len(room)-2] == floor
 }
 
-// ReadAddresses parses the addresses of one list. A prefix before the building that all share is dropped; one that
-// only some have becomes part of the building's name: 东区1号楼.
+// ReadAddresses parses the addresses of one list; one that it cannot parse has no Room. An estate's name before the building is
+// dropped if all addresses share it, and otherwise becomes part of the building's name: 东区1号楼.
 func ReadAddresses(texts []string) []Address {
 	all := make([]Address, len(texts))
 	estates := map[string]bool{}
@@ -126,7 +126,7 @@ func ReadAddresses(texts []string) []Address {
 }
 
 // commonPrefix returns the prefix that all names of housing estates share, cut after the last character such as 区 or 路. If
-// there is only one name besides "", it returns that name.
+// there is only one name besides "", it returns that name. If there are several and one address has no estate, it returns "".
 func commonPrefix(estates map[string]bool) string {
 	first, none := "", estates[""]
 	names := 0

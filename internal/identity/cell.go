@@ -95,9 +95,8 @@ func haveSameShape(words []string) bool {
 	return len(first) >= 8 && !slices.ContainsFunc(words, func(w string) bool { return shape(w) != first })
 }
 
-// ReadNames parses a cell with the names of one or more people. known is how many there are according to their
-// numbers or shares, or 0 if unknown. If it is ambiguous whether the cell names several, more holds the alternative
-// split.
+// ReadNames splits a cell into the names of one or more people. known is the number of people that the row's numbers or shares imply,
+// or 0 if unknown. If known is 0 and the cell may also be split into more names, more holds that split; otherwise more is nil.
 func ReadNames(cell string, known int) (names, more []string) {
 	names = splitEntries(cell)
 	if known < 2 && surnameFirst.MatchString(cell) {
@@ -130,8 +129,8 @@ func ReadNames(cell string, known int) (names, more []string) {
 	return names, more
 }
 
-// splitIntoNames splits names at matches of between into n names of two or more characters. It returns nil unless exactly one
-// such split exists.
+// splitIntoNames splits names further, at matches of the pattern between, into n names of two or more characters each. It returns nil
+// unless exactly one such split exists, and does not search among more than 16 words.
 func splitIntoNames(names []string, between *regexp.Regexp, n int) []string {
 	const most = 16 // words; nobody sees through more
 	var words []string

@@ -66,7 +66,7 @@ func SimilarFirm(a, b string) bool {
 // SameItem reports whether two purchase items (品目) are one: 助浴, 助浴 服务 and 助浴服务项目 are.
 func SameItem(a, b string) bool { return itemStem(a) == itemStem(b) }
 
-// SimilarItem reports whether one purchase item contains the other, as 老年助浴 contains 助浴服务.
+// SimilarItem reports whether one purchase item's itemStem contains the other's, as with 老年助浴 and 助浴服务.
 func SimilarItem(a, b string) bool { return namesOverlap(itemStem(a), itemStem(b)) }
 
 // yearOrLot matches what only numbers an item: 2026年, 二期, 第3包.

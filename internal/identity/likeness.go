@@ -36,7 +36,7 @@ var (
 	estateEnding = regexp.MustCompile(`(园|苑|庭|府|湾|城|村|里|坊|居|阁|院|区|期|厦|巷|弄|街|路|组团|地块|公寓|广场|山庄)$`)
 )
 
-// nameWithoutDemoPrefix returns text after FoldName, without a trailing remark in brackets and without the demo prefix 示例.
+// foldedBareName returns text after FoldName, without a trailing remark in brackets and without the demo prefix 示例.
 func nameWithoutDemoPrefix(text string) string {
 	name, _ := SplitRemark(text)
 	return strings.TrimPrefix(FoldName(name), strings.TrimSuffix(demoPrefix, "-"))
@@ -47,7 +47,7 @@ func IsDescription(text string) bool {
 	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(nameWithoutDemoPrefix(text))
 }
 
-// LooksLikeName reports whether a text has the form of a Han name: two to four characters that begin with a known surname.
+// LooksLikeName reports whether a text looks like a Han name: two to four characters that begin with a surname and are no description.
 func LooksLikeName(text string) bool {
 	name := nameWithoutDemoPrefix(text)
 	first, size := utf8.DecodeRuneInString(name)

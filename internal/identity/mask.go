@@ -5,7 +5,7 @@ import "strings"
 // demoPrefix stands before the name of every person of the demonstration. A mask keeps it and the surname after it.
 const demoPrefix = "示例-"
 
-// MaskName hides a given name, as on a roll that is displayed in public: 王*.
+// MaskName replaces all of a name but its first character by one *, for public display: 王*. It keeps the demo prefix.
 func MaskName(name string) string {
 	rest, demo := strings.CutPrefix(name, demoPrefix)
 	first := []rune(rest)

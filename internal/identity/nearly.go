@@ -69,8 +69,8 @@ func (c *comparison) askSimilarNames(people []int) {
 	}
 }
 
-// similarityKeys returns the keys under which a name is indexed, and those that find similar names: one begins or ends with the
-// other, or they have three or more characters and differ in one.
+// similarityKeys returns the keys to index a name under (stored) and the keys to look up (wanted) to find similar names: one begins or
+// ends with the other, or they have three or more characters and differ in one. Only names of 2 to 12 characters have keys.
 func similarityKeys(name string) (stored, wanted []string) {
 	const most = 12 // characters; longer names are those of companies
 	runes := []rune(name)
@@ -92,7 +92,7 @@ func similarityKeys(name string) (stored, wanted []string) {
 	return stored, wanted
 }
 
-// agrees reports whether two numbers are equal in every place that both show.
+// agrees reports whether two numbers have the same digit at every position that neither of them masks.
 func (n Number) agrees(other Number) bool {
 	both := n.knownPlaces() & other.knownPlaces()
 	return n.digitsAt(both) == other.digitsAt(both)

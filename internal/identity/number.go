@@ -186,7 +186,7 @@ func readOther(text string) (Number, string) {
 	return n, ""
 }
 
-// compactNumber keeps the digits and letters of a text, and writes * for each masked place.
+// compactNumber keeps a text's digits and Latin letters, in upper case, and writes * for each masking character, such as × or #.
 func compactNumber(text string) string {
 	const marks = "*×✕●○•■□█#_" // one of them hides a place
 	const rows = "-.·?~—–‐−"    // several in a row do, one alone parts the digits
@@ -217,7 +217,7 @@ func parseBirthDate(text string) calendar.Date {
 	return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}
 }
 
-// checkDigit computes the last place of an identity number from the 17 before it.
+// checkDigit computes the check digit of an identity number from its first 17 digits, which number holds.
 func checkDigit(number string) string {
 	sum := 0
 	for i, r := range number {

@@ -27,8 +27,8 @@ type Doubt struct {
 	OneNumber bool
 }
 
-// Compare deduplicates people: for each mention it returns the index of the first mention of the same person. A
-// complete number is decisive; same is called to resolve each ambiguous pair.
+// Compare deduplicates people: for each mention it returns the index of the first mention of the same person. Equal names with equal
+// numbers match at once. It calls same to decide each doubtful pair, such as one number under two names.
 func Compare(mentions []Mention, same func(Doubt) bool) []int {
 	c := comparison{mentions: mentions, same: same, first: make([]int, len(mentions))}
 	names := map[string][]int{}
@@ -82,8 +82,8 @@ type person struct {
 	at     int // the index of the person's mention
 }
 
-// compareNumbers joins those mentions of one name whose numbers match, starting with the most complete numbers. A mention
-// without a number is joined with the only person of that name in its Circle.
+// compareNumbers takes mentions that share a name, and joins those whose numbers match, the most complete numbers first; in doubt it
+// asks c.same. A mention without a number is joined with the person of that name in its Circle, if there is only one.
 func (c *comparison) compareNumbers(mentions []int) {
 	written := map[string][]int{} // by number
 	circles := map[string][]int{}
@@ -141,7 +141,7 @@ func (c *comparison) compareNumbers(mentions []int) {
 	}
 }
 
-// dropContradicted returns the person whose number has the digest known, or else those without a digest; all if known is empty.
+// dropContradicted returns the one of people whose Mention.Known equals known, or else those without one. It keeps all if known is "".
 func (c *comparison) dropContradicted(people []person, known string) []person {
 	if known == "" {
 		return people
@@ -172,7 +172,7 @@ func (c *comparison) joinMatching(i int, people []person) bool {
 	return false
 }
 
-// compareNames asks whether mentions with the same complete number but different names are one person, and joins those who are.
+// compareNames asks c.same whether mentions with one complete number but different names are one person, and joins those who are.
 func (c *comparison) compareNames() {
 	numbers := map[string][]int{} // a mention of each person who has the number
 	for i, m := range c.mentions {
@@ -192,7 +192,7 @@ func (c *comparison) compareNames() {
 	}
 }
 
-// knownPlaces returns a bit mask of the places that are not masked.
+// knownPlaces returns a bit mask in which bit i is set if character i of the number is not masked.
 func (n Number) knownPlaces() uint64 {
 	places := uint64(0)
 	for i := range len(n.text) {
@@ -203,7 +203,7 @@ func (n Number) knownPlaces() uint64 {
 	return places
 }
 
-// isCertainMatch reports whether n and p's number, which must not contradict each other, both show openDigits common positions.
+// isCertainMatch reports whether at least openDigits positions are unmasked in both n and p's number. It does not compare the digits.
 func (p person) isCertainMatch(n Number) bool {
 	return bits.OnesCount64(p.number.knownPlaces()&n.knownPlaces()) >= openDigits
 }
@@ -256,7 +256,7 @@ func (x numberIndex) findMatching(n Number) []person {
 	return found
 }
 
-// digitsAt returns the characters of the number at the places in a bit mask.
+// digitsAt returns the characters of the number at the positions whose bits are set in places.
 func (n Number) digitsAt(places uint64) string {
 	text := make([]byte, 0, len(n.text))
 	for i := range len(n.text) {

@@ -22,13 +22,14 @@ func (p Place) Key() string {
 	return strings.Join(slices.Concat(building, stair, room), " ")
 }
 
-// KeyWithoutStair is Key without the stair.
+// KeyWithoutStair returns a key as Key does, but from building and room only, without the stair (单元).
 func (p Place) KeyWithoutStair() string {
 	building, _, room := p.parts()
 	return strings.Join(slices.Concat(building, room), " ")
 }
 
-// parts returns the addressWords of building, stair and room. The room loses a repeated building or stair; 2 on floor 3 is 302.
+// parts splits building, stair and room with addressWords. It drops a building or stair that the room repeats at its start, and
+// adds the floor to a room number below 100: room 2 on floor 3 is 302.
 func (p Place) parts() (building, stair, room []string) {
 	building, stair, room = addressWords(p.Building), addressWords(p.Stair), addressWords(p.Room)
 	before := slices.Concat(building, stair)
@@ -191,8 +192,7 @@ var (
 	upperFloor    = regexp.MustCompile(`^\s*(?:第|F|L)?\s*([0-9]+)`)
 )
 
-// addressWords splits a part of an address into numbers and texts, without leading zeros and the words for building, stair and
-// room.
+// addressWords splits a part of an address into Arabic numbers and texts. It drops leading zeros and unit words such as 号楼 or 室.
 func addressWords(part string) []string {
 	if isDigits(part) {
 		return []string{trimZeros(part)}

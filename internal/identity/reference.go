@@ -19,5 +19,5 @@ func FoldReference(text string) string {
 	return text
 }
 
-// SameReference reports whether two numbers of vouchers or contracts are the same.
+// SameReference reports whether two numbers of vouchers or contracts are equal after FoldReference.
 func SameReference(a, b string) bool { return FoldReference(a) == FoldReference(b) }

@@ -17,7 +17,7 @@ func SplitRemark(written string) (name, note string) {
 	return written[:m[0]], strings.TrimSpace(written[m[2]:m[3]])
 }
 
-// BareName returns the folded name without its remark, which is equal for namesakes.
+// BareName drops a name's trailing remark in brackets and applies FoldName, so that namesakes get the same result.
 func BareName(written string) string {
 	name, _ := SplitRemark(written)
 	return FoldName(name)

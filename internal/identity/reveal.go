@@ -46,8 +46,7 @@ func HasNumber(text string) bool {
 	return false
 }
 
-// NameReveals reports whether a name contains an identity number or a date of birth: more digits than a masked number may
-// show, or a date.
+// NameReveals reports whether a name may reveal an identity number or date of birth: it has a date, or eight or more digits in a row.
 func NameReveals(name string) bool {
 	if !hasDigits(name, 6) {
 		return false
@@ -56,7 +55,7 @@ func NameReveals(name string) bool {
 	return HasNumber(name) || birthday.MatchString(name) || longestDigitRun(name) >= bornTo-bornFrom
 }
 
-// ContactReveals reports whether a contact field contains an identity number or a date of birth. Telephone numbers do not count.
+// ContactReveals reports whether a contact field has a date, an identity number, or a run of digits too long for a telephone number.
 func ContactReveals(contact string) bool {
 	if !hasDigits(contact, 6) {
 		return false

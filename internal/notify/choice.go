@@ -91,8 +91,8 @@ func (c Choice) HasAddress(ch Channel) bool {
 // Wants reports whether the user has chosen a channel. It is always true for InApp.
 func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c.Channels, ch) }
 
-// InDigest reports whether a message reaches the external channels only in the next daily digest: early reminders do, if the user
-// has chosen so.
+// InDigest reports whether m is kept from the external channels until the next daily digest: it is an early reminder, is not about an
+// emergency, and the user has chosen the digest.
 func (c Choice) InDigest(m Message) bool { return c.Digest && m.Kind == Early && !m.Emergency }
 
 // EarliestSendTime returns the earliest case time at which a message may be sent, given quiet hours. In-app messages are never delayed.
@@ -149,7 +149,7 @@ var (
 	phonePattern = regexp.MustCompile(`^\+?[0-9]{5,15}$`)
 )
 
-// Check validates the preferences, after WithContact.
+// Check returns an error for a malformed preference, or a chosen channel without an address. The caller must apply WithContact first.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(ExternalChannels(), ch) {

@@ -15,8 +15,7 @@ import (
 // passes the last one, goes into execution or closes, whichever comes first. testdata/news.txt shows what that means for each
 // stage of the built-in procedures and templates.
 
-// decisionSource returns the Message.Source that all messages about a case's decision share, so that each recipient gets only the
-// first.
+// decisionSource returns the Message.Source shared by all messages about a case's decision, so that each recipient gets only the first.
 func decisionSource(number string) string { return number + ".decision" }
 
 // isReview reports whether a stage with these answers can turn the case down.
@@ -29,7 +28,8 @@ func chosenOption(t record.Task) procedure.Option {
 	return o
 }
 
-// passesReview reports whether a task is a review whose answer lets the case go on, and does not send it back, at once or after a correction.
+// passesReview reports whether t is a review whose answer moves the case forward. The result is false for an answer that is marked Danger,
+// Revises or Joins, asks for a supplement, or leads back to this or an earlier stage, directly or through a correction (补正).
 func (s CaseState) passesReview(t record.Task) bool {
 	o := chosenOption(t)
 	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
@@ -91,7 +91,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	return false
 }
 
-// followsAnAnswer reports whether any answer in the procedure leads to the named stage. It is false if only a complaint opens it.
+// followsAnAnswer reports whether any answer in the procedure names the stage as its next. Stages that only a complaint opens have none.
 func (s CaseState) followsAnAnswer(name string) bool {
 	leads := func(o procedure.Option) bool { return slices.Contains(o.Then, name) }
 	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
@@ -136,8 +136,8 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	return toApplicant(m, s.Case), nil
 }
 
-// toComplainant addresses the result of a review during the execution to the unit whose complaint (反映加码) it has examined. Complaints are
-// examined in their order, one in each round.
+// toComplainant returns m, the result of a review during execution, addressed to the post that made the complaint (反映加码) of that round.
+// Round n examines the nth complaint. The result is nil if there is no such complaint.
 func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
 	complaints, err := s.Earlier(procedure.CaseComplained)
 	if err != nil || round < 1 || round > len(complaints) {
@@ -149,7 +149,7 @@ func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
 	return []Message{m}, nil
 }
 
-// reportExecution returns the messages about a case that goes into execution.
+// reportExecution returns the messages that tell the applicant and the objectors that the case goes into execution; nil for other phases.
 func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	var p procedure.Phased
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.State != procedure.Executing {
@@ -202,7 +202,7 @@ func (s CaseState) toApplicantAndObjectors(m Message) []Message {
 	return append(toApplicant(own, s.Case), s.toObjectors(m)...)
 }
 
-// toObjectors addresses a message to each holder whose last opinion at a stage was an objection or had conditions.
+// toObjectors returns a copy of m for each holder and stage where the holder's last answer was an opinion that objected or set conditions.
 func (s CaseState) toObjectors(m Message) []Message {
 	type opinion struct {
 		stage  string
@@ -225,7 +225,7 @@ func (s CaseState) toObjectors(m Message) []Message {
 	return list
 }
 
-// isOpinion reports whether a task gives an opinion and decides nothing alone: it is one of several, or all its answers lead to the same stage.
+// isOpinion reports whether t decides nothing alone: it was added, is signed jointly, or all answers but returns lead to the same stages.
 func isOpinion(t record.Task) bool {
 	if t.Sign != procedure.Single && t.Sign != procedure.Any || t.Added != "" {
 		return true

@@ -70,8 +70,8 @@ func (m DigestInput) Monday() calendar.Date { return mondayOf(m.today()) }
 
 func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday()) + 6) % 7)) }
 
-// Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Their sources name
-// the day, the week and the step, so that the outbox takes each only once.
+// Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Each Message.Source
+// identifies the day, the week or the late step, so that the outbox drops repeats.
 func (m DigestInput) Messages() []Message {
 	return slices.Concat(m.dailyDigests(), m.weeklyDigests(), m.delayMessages())
 }
@@ -144,13 +144,13 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	return l
 }
 
-// hasOwnReminder reports whether an item has a message of its own today: 今天到期, or the red card.
+// hasOwnReminder reports whether an item's deadline causes a separate reminder today: the due reminder (今天到期) or the red card.
 func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// dailyDigests returns a digest for each person who has something due or late, or an early reminder that was kept for the digest.
-// It skips items with an obstacle and lapsing ones, and persons all of whose items have their own reminder today.
+// dailyDigests returns a digest for each person who has a due or late item, or an early reminder that was kept for the digest. It omits
+// items with an Obstacle or the reason Lapses. A person gets no digest if hasOwnReminder is true for every line of it.
 func (m DigestInput) dailyDigests() []Message {
 	all := digests{}
 	needed := map[string]bool{} // by user
@@ -177,13 +177,14 @@ func (m DigestInput) dailyDigests() []Message {
 	return all.messages(Daily, DailySource(m.today()), m.Now)
 }
 
-// isDelay reports whether an item is late, in a case that is neither suspended nor failing. Those are the operators' to resolve.
+// isDelay reports whether an item is late and has no obstacle other than a vacancy. Operators deal with suspended and failing cases.
 func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
-// weeklyDigests returns digests of late items for their superiors and waitingApplicants, and of incidents from before this week for
-// their officers. It skips deadlines at most one working day past, and tasks escalated (上报) to the recipient this week.
+// weeklyDigests returns digests that list late items for their superiors and waitingApplicants, and incidents from before this week for
+// their officers (acknowledged ones only for administrators). It skips deadlines at most one working day past, and tasks that were
+// escalated (上报) to the recipient this week.
 func (m DigestInput) weeklyDigests() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
@@ -214,8 +215,8 @@ func (m DigestInput) weeklyDigests() []Message {
 	return all.messages(Weekly, "weekly."+m.Monday().String(), m.Now)
 }
 
-// superiors returns the people to notify that an item is late: those of the post above, or the operators if that would be nobody
-// but the item's holders.
+// superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
+// People who hold the item themselves are left out of both groups.
 func (m DigestInput) superiors(i awaited.Item) []Person {
 	holders := m.People(toHolder(i))
 	holds := func(p Person) bool {

@@ -103,7 +103,7 @@ func applicantOf(c record.Case) procedure.Holder {
 	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
-// HandoverMessage tells user (a login) that the open task t came to him with a post. from names the sender, source the handover.
+// HandoverMessage returns the message to user (a login) who took over task t with a post. from is the sender; source is the handover's id.
 func HandoverMessage(source string, t record.Task, user, from string, at time.Time) Message {
 	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: t.CaseTitle, Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
 		Subject: t.Subject, Day: formatDeadline(t), From: from, To: t.Holder}
@@ -126,7 +126,7 @@ func formatDeadline(t record.Task) string {
 	return t.Day + t.Due.In(calendar.Zone).Format(" 15:04")
 }
 
-// copyRemark returns the remark for a copy: the system's reason or, as messages leave the platform, only a hint that a user left a note.
+// copyRemark returns a copy's (抄送) remark: the system's reason, or a hint that the user left a note. Notes must not leave the platform.
 func copyRemark(e procedure.Event, p procedure.Copied) string {
 	switch {
 	case e.Actor.User == "":

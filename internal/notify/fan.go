@@ -89,8 +89,8 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	return list
 }
 
-// IsOutdated reports whether a reminder has become untrue before it is sent, as after an outage: 即将到期 on the last day, 今天到期 after it, a
-// digest after its day or week.
+// IsOutdated reports whether m has become untrue before it is sent, as after an outage. A reminder expires with its deadline, and a digest
+// with its day or week. An early or yellow reminder from before a deadline's last whole day expires when that day begins.
 func (m Message) IsOutdated(now time.Time) bool {
 	switch m.Kind {
 	case Daily:

@@ -45,7 +45,7 @@ func (l Letter) Markdown(link string) string {
 	return text
 }
 
-// Chat renders the letter as plain text for a chat robot.
+// Chat renders the subject, the text and link (unless empty) for a chat robot as plain text, with markup characters made full-width.
 func (l Letter) Chat(link string) string {
 	text := markupEscaper.Replace(l.Subject) + "\n" + markupEscaper.Replace(l.Text)
 	if link != "" {

@@ -95,7 +95,7 @@ func (m Message) ListedCases() (numbers []string) {
 	return numbers
 }
 
-// Obsolete reports whether all tasks and incidents that a message is about have ended. ended holds the ids of those that have.
+// Obsolete reports whether m's task has ended, or m has lines and all of them have. ended holds the ids of ended tasks and incidents.
 func (m Message) Obsolete(ended map[string]bool) bool {
 	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0
 }

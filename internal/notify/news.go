@@ -16,7 +16,7 @@ import (
 type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
-	Tasks     []record.Task // in the order in which they were opened; of a long case that goes on, those that no later task repeats
+	Tasks     []record.Task // in the order in which they were opened; a long open case omits tasks that a later task repeats
 	// Earlier reads the case's earlier events of a type.
 	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }
@@ -76,8 +76,8 @@ func isApplicant(h procedure.Holder, c record.Case) bool {
 	return h.IsHeldBy(c.Filer())
 }
 
-// reportLapse returns a message to the holder of a task that ended unanswered, and one to the applicant about all tasks that lapse at that
-// moment.
+// reportLapse returns a message to the holder of a task that lapsed unanswered, or nil if e closed it for another reason. The first lapse
+// of a deadline also gives one message to the applicant, about all other holders' tasks that lapse at that deadline.
 func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	var p procedure.Dropped
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.Reason() != procedure.DropSilent {

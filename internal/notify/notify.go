@@ -80,7 +80,7 @@ var titles = map[Kind]string{
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// Known reports whether there is such a kind with a template.
+// Known reports whether k is a kind with an editable template. It is false for Trial, ToExternal and the kinds for residents.
 func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 
 // Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.

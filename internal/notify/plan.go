@@ -38,7 +38,7 @@ func DefaultRoute(k Kind) Route {
 // Plan holds the routes that an area has changed.
 type Plan map[Kind]Route
 
-// Route returns the route of a kind.
+// Route returns the channels that the plan sets for a kind of message, or DefaultRoute(k) if it sets none.
 func (p Plan) Route(k Kind) Route {
 	if r, changed := p[k]; changed {
 		return r
@@ -60,8 +60,9 @@ func (all Plans) At(path string) Plan {
 	return all[nearest]
 }
 
-// ChannelsFor returns the external channels for which the user has an address (see WithContact), and that he chose or, if c.Follow,
-// that r names and ready lists as configured. They are in the order of ExternalChannels. With c.Lost, chosen ones need no address.
+// ChannelsFor returns the user's external channels for a message, in the order of ExternalChannels. A chosen channel is included if it has
+// an address (see WithContact) or c.Lost is set. With c.Follow, so is a channel that r names, that has an address and is in ready, the
+// configured channels. A fallback SMS is included only if no other included channel can reach the user.
 func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	var ways []Channel
 	for _, ch := range ExternalChannels() {

@@ -37,7 +37,8 @@ func (m Message) ForJoined(c record.Case) (Message, bool) {
 	return m, m.Remark == answeredRemark && c.State.Open()
 }
 
-// ResidentMessage returns the message of an event to the resident, and whether there is one. The caller checks that the procedure is public.
+// ResidentMessage returns the message that tells a resident of registration, approval, a reply, a needed correction or the case's end, and
+// false for other events. task looks up a task of the case. The caller checks that the procedure is public.
 func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, bool, error) {
 	m := Message{Source: fmt.Sprintf("%s.%d.resident", e.Case, e.Seq), Kind: Progress, Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind,
 		To: procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: procedure.Resident}}

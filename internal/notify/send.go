@@ -22,7 +22,7 @@ type Parcel struct {
 	External *External
 }
 
-// ForHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior.
+// ForHolder reports whether a parcel is about a task that its recipient holds. It is false for an escalation, which goes to a superior.
 func (p Parcel) ForHolder() bool { return p.Task != "" && p.Kind != Escalated }
 
 // DirectLink is the link for a person to follow: to the task if it is the recipient's, otherwise Link.

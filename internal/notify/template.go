@@ -235,7 +235,7 @@ func translateError(err error) string {
 	return "这样的写法不认识"
 }
 
-// checkNode walks through a template and refuses what could run for ever or fill the memory.
+// checkNode refuses all but text, comments, simple pipelines, if, with and range over .Items, so that a template cannot run for ever.
 func checkNode(n parse.Node) error {
 	switch n := n.(type) {
 	case *parse.ListNode:
@@ -295,8 +295,8 @@ func checkPipe(p *parse.PipeNode) error {
 	return nil
 }
 
-// Render fills the template with f, and returns the subject, the text and the text for an SMS. They are plain text, which each
-// channel escapes as it needs.
+// Render fills the template with f, and returns the subject, the text and, if it differs, the text for an SMS. It cuts them to maxSubject
+// and maxText characters. They are plain text, which each channel escapes as it needs.
 func (w Words) Render(f Fields) (Letter, error) {
 	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
@@ -339,8 +339,7 @@ func FieldsOf(m Message, p Person) Fields {
 	return f
 }
 
-// Samples returns the data that a template of a kind must be able to render: complete, minimal, and with markup in
-// names.
+// Samples returns the data that a template of a kind must be able to render: complete, minimal, and with markup in names.
 func Samples(k Kind) []Fields {
 	full := Fields{
 		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: formatDay("2026-09-28"),

@@ -42,8 +42,8 @@ const (
 	CodeKnown = "incident.known"
 )
 
-// Act applies an action to an incident and returns the change. last is the newest history entry; on a version
-// conflict the error describes it.
+// Act returns the change that action a makes to the incident. It refuses a stale version (the error then describes last, the newest history
+// entry), an acknowledgement unless the incident is Open, and anything but a comment or a remedy's result once it is resolved.
 func (i Incident) Act(a Act, last Entry) (Change, error) {
 	switch {
 	case a.Version != i.Version:

@@ -133,7 +133,7 @@ const (
 	CodeBatchSame        = "batch.same_person"
 )
 
-// Act applies an action to a batch and returns the new state.
+// Act returns the batch as a confirms, starts, stops or ends it, with a new version and history entry. It refuses a user's stale version.
 func (b Batch) Act(a BatchAct) (Batch, error) {
 	if a.By != "" && a.Version != b.Version {
 		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办", b.describeConflict(a.At))

@@ -111,8 +111,8 @@ func (d Differing) newSharedFinding(ctx context.Context, listed int, numbers []s
 // causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
 const causeEngineOnly = "*engine"
 
-// extractEngineOnly deletes from doubts (suspected case numbers, with their last change) the cases that the store lacks, and returns a
-// finding for each that still differs. listed counts earlier findings; beyond maxDiffering in all, one finding counts the rest.
+// extractEngineOnly removes the cases that the store lacks from doubts (last change by case number), and returns a finding for each that
+// the engine runs. listed is the number of findings so far; once there are maxDiffering, one last finding counts the remaining cases.
 func (d Differing) extractEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
 	numbers := sortedKeys(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)

@@ -34,7 +34,7 @@ var causeTitles = map[string]string{
 // are grouped by the engine's name for the cause alone.
 const maxDescribed = 200
 
-// Detect returns one finding for each distinct error of failing workflows, with the cases that it stops.
+// Detect returns one finding per error of failing workflows, with the cases that it stops. It reads at most maxDescribed error texts.
 func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	problems, err := d.Inspector.Problems(ctx)
 	if err != nil {

@@ -129,8 +129,8 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	return append(found, f), err
 }
 
-// findOneSided returns the cases that only the engine or only the store lists as open, with their last change. Unless thorough, it
-// returns none if the store has more than fewOpen, and the engine's surplus equals explained, the surplus due to known incidents.
+// findOneSided returns the time of the last change of each case that only the engine or only the store lists as open. It skips the scan if
+// thorough is false, the store has more than fewOpen open cases, and the engine's count minus the store's is explained (see recheckKnown).
 func (d Differing) findOneSided(ctx context.Context, explained int64, thorough bool) (map[string]time.Time, error) {
 	doubts := map[string]time.Time{}
 	engine, err := d.Inspector.Open(ctx)
@@ -199,8 +199,8 @@ const (
 	onlyEngine side = 1
 )
 
-// compareCase returns one finding, dated since, if the engine and the store differ about a case whose filing is not pending. The side
-// says which of them alone has the case open; it is agreed if both have, even when their progress differs.
+// compareCase returns one finding, dated since, if the engine and the store differ about a case; it skips a filing that awaits a worker.
+// The side result says which of the two alone has the case open. It is the constant agreed if both have, even when their progress differs.
 func (d Differing) compareCase(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {

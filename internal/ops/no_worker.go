@@ -9,8 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Deserted detects task queues that no worker polls, or whose backlog is too
-// old.
+// Deserted detects task queues that no worker polls, or whose backlog is too old.
 type Deserted struct {
 	Queues func(ctx context.Context) ([]record.Queue, error)
 	Engine func() time.Time // engine time

@@ -73,7 +73,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	return found, nil
 }
 
-// newFinding returns the finding for an item, without its sentence.
+// newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
 func newFinding(item awaited.Item) Finding {
 	return Finding{
 		Cause: item.Cause, Since: item.Due, Court: describeHolder(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,

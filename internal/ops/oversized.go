@@ -30,8 +30,8 @@ func (OversizedDetector) Kind() Kind { return Oversized }
 // leastEvents is the number of recorded events from which a case is checked. Each adds up to a dozen events to the engine's history.
 const leastEvents = 300
 
-// Detect returns a finding for each open case with too many inputs or too long a history. It asks the engine only about the cases
-// that have changed or already have an incident, and twice an hour about all.
+// Detect returns findings for open cases with too many recorded inputs or too long an engine history; it ignores those below leastEvents.
+// It asks the engine only about the cases that have changed or already have an incident, and twice an hour about all.
 func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	sizes, err := d.Record.CaseSizes(ctx, leastEvents)
 	if err != nil || len(sizes) == 0 {

@@ -84,7 +84,7 @@ var repairsByKind = map[Kind][]Remedy{
 	Oversized:   {Reconcile, Abandon},
 }
 
-// Remedies returns the repairs for a kind of incident. If there are none, only the responsible person can resolve it.
+// Remedies returns the repairs for a kind of incident, the preferred one first. With none, only the responsible person can resolve it.
 func (k Kind) Remedies() []Remedy { return repairsByKind[k] }
 
 // Label returns the text of the repair's button.

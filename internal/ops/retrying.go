@@ -13,8 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Repeating detects activities that keep failing. The workers record the failures, because the engine has no list of
-// them.
+// Repeating detects activities that keep failing. The workers record the failures, because the engine has no list of them.
 type Repeating struct {
 	Faults interface {
 		// Faults lists the pending activities with at least the given number of consecutive failures.
@@ -92,8 +91,8 @@ const (
 // callSystem is the activity that people can cancel between two attempts, which no worker sees.
 const callSystem = "CallSystem"
 
-// dropEnded removes from faults, and from the store, those whose activities have ended. It asks the engine about at most maxAsked
-// stale or cancellable ones, the oldest first.
+// dropEnded deletes the faults whose activities have ended from the store and, in place, from faults, and returns the rest. It checks at
+// most maxAsked faults, the oldest first, and only those that are older than staleFailureAge or belong to a CallSystem activity.
 func (d Repeating) dropEnded(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
 	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= staleFailureAge && f.Type != callSystem })
 	slices.SortStableFunc(doubtful, func(a, b record.Fault) int { return a.Last.Compare(b.Last) })

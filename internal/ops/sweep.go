@@ -29,8 +29,8 @@ type Sweep struct {
 
 const detectorTimeout = 20 * time.Second
 
-// Run runs the detectors and stores their findings; it skips the technical ones if the engine is down. A detector's failure
-// becomes an incident and does not stop the others. Its earlier incidents stay unchanged, because nothing is known about them.
+// Run runs the detectors and merges their findings into the stored incidents; it skips technical detectors if the engine is down. A failed
+// detector becomes an incident and does not stop the others. The incidents of a failed or skipped detector stay unchanged.
 func (s *Sweep) Run(ctx context.Context) error {
 	now, err := s.Now(ctx)
 	if err != nil {

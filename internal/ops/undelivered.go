@@ -75,7 +75,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 	return append(found, channelFindings(shared)...), nil
 }
 
-// channelFindings returns one finding for each channel and reason. It has no unit: a channel serves all districts.
+// channelFindings groups failed deliveries into one finding per channel and reason, without a unit: a channel serves all districts.
 func channelFindings(list []FailedDelivery) []Finding {
 	var found []Finding
 	at, counts, listed := map[string]int{}, map[string]int{}, map[[2]string]bool{}

@@ -68,6 +68,7 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 	return found, nil
 }
 
+// newUnmannedFinding returns one finding for tasks (at least one) that nobody can act on for the same cause.
 func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	first := tasks[0]
 	f := Finding{
@@ -121,7 +122,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	return f
 }
 
-// commonUnit returns the code of the lowest unit on both paths.
+// commonUnit returns the code of the deepest unit that the unit paths a and b share, or "" if they share none.
 func commonUnit(a, b string) (code string) {
 	left, right := strings.Split(strings.Trim(a, "/"), "/"), strings.Split(strings.Trim(b, "/"), "/")
 	for i := 0; i < min(len(left), len(right)) && left[i] == right[i]; i++ {

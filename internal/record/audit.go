@@ -112,8 +112,7 @@ func AuditActorOf(ctx context.Context) (AuditActor, bool) {
 	return d, known
 }
 
-// AreaOf returns the path of the subtree that an administrator in a unit governs: the unit's district, or the whole
-// tree if it belongs to none.
+// AreaOf returns the path of the subtree that an administrator in unit u governs: that of u's district, or else of u's topmost ancestor.
 func AreaOf(u Unit) string {
 	if u.District != "" {
 		if before, _, ok := strings.Cut(u.Path, "/"+u.District+"/"); ok {

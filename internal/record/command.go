@@ -50,8 +50,7 @@ type DoubtedAnswer struct {
 	Warnings []procedure.Finding `json:"warnings"`
 }
 
-// CommandEnd is the outcome of a pending command: done, or refused with the response that its sender
-// got.
+// CommandEnd is the outcome of a pending command: done, or refused with the response that its sender got.
 type CommandEnd struct {
 	State   CommandState
 	Refusal procedure.Refusal

@@ -80,7 +80,7 @@ func ParseWorkplace(text string) (string, bool) {
 	return text, workplaceAccount.MatchString(text)
 }
 
-// Masked hides the middle of the phone number and of the mail address, for records that outlive them.
+// Masked returns a copy with the middle of the phone number and of the mail address hidden, for permanent records. Workplace is not masked.
 func (c Contact) Masked() Contact {
 	if len(c.Phone) > 7 {
 		c.Phone = c.Phone[:3] + "****" + c.Phone[len(c.Phone)-4:]

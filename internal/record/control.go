@@ -46,7 +46,7 @@ type Control struct {
 	Anchor       string // path of the area of which the holder is one of the first officers; the control does not count there
 }
 
-// Recent reports whether a moment lies between the change to the account and ControlDays after its holder set a password.
+// Recent reports whether at is not before the change c, and the holder has set no password since or did so under ControlDays before at.
 func (c Control) Recent(at time.Time) bool {
 	return !at.Before(c.At) && (c.Claimed.IsZero() || at.Before(c.Claimed.AddDate(0, 0, ControlDays)))
 }
@@ -85,7 +85,7 @@ func (e *UncheckedError) Error() string { return "the first person of the step h
 
 type checkedKey struct{}
 
-// WithChecked returns a context that lists the first acts whose users were verified to differ from the caller: see CheckSecond.
+// WithChecked returns a context for CheckSecond. acts are first parts of two-person steps, verified to be by someone other than the caller.
 func WithChecked(ctx context.Context, acts []Act) context.Context {
 	return context.WithValue(ctx, checkedKey{}, acts)
 }

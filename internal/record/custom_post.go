@@ -18,7 +18,7 @@ type CustomPost struct {
 	Version int64            `json:"version" doc:"grows with each change"`
 }
 
-// AppliesTo reports whether the post can be held in a unit.
+// AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does not check c.Level.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
 // Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties, or procedure.Member if both are empty.

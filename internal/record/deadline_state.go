@@ -31,7 +31,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	return "到期后结束"
 }
 
-// isAwaitedBy reports whether a wait is for the end of the deadline's period. A wait for voters is not.
+// isAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.
 func (d Deadline) isAwaitedBy(w Wait) bool {
 	if w.What == "" {
 		return isLegacyWaitFor(w, d)

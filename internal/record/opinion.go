@@ -15,8 +15,8 @@ const OpinionKept = "您填写的意见已保存为草稿。"
 // HasUserInput reports whether the command has user input that a refusal would lose.
 func (c Command) HasUserInput() bool { return strings.TrimSpace(c.Opinion) != "" || len(c.Fields) > 0 }
 
-// OpinionDraft returns the text sent with an action as a draft. There is one draft per task and user, however often
-// the action is refused. task is the task's title, empty for an action on the case.
+// OpinionDraft returns an unsaved draft with the opinion, fields and files of a refused command. Its id is the same for one user and task,
+// however often the action is refused. task is the task's title, empty for an action on the case.
 func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	form, err := json.Marshal(struct {
 		Case    string          `json:"case"`
@@ -37,7 +37,7 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	}, nil
 }
 
-// OpinionDraftID returns the id of a user's draft for a task or a case.
+// OpinionDraftID returns the id of a user's opinion draft. about is a task's id or, for an action on a case, the case number.
 func OpinionDraftID(user, about string) string {
 	sum := sha256.Sum256([]byte(user + "\x00" + about))
 	return opinionDraftPrefix + hex.EncodeToString(sum[:12])
@@ -45,7 +45,7 @@ func OpinionDraftID(user, about string) string {
 
 const opinionDraftPrefix = "opinion-"
 
-// AnsweredTask returns the task of a draft that OpinionDraft made. It is empty for an action on the case; ok is false for a filing.
+// AnsweredTask returns the task id in an opinion draft, or "" for an action on the case. ok is false if OpinionDraft did not make d.
 func (d Draft) AnsweredTask() (task string, ok bool) {
 	var about struct{ Task string }
 	if !strings.HasPrefix(d.ID, opinionDraftPrefix) || json.Unmarshal(d.Form, &about) != nil {

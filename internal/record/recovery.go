@@ -81,7 +81,7 @@ func (d Drift) Text() string {
 // Running reports whether the workflow is running or paused.
 func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
 
-// ForWorkflow returns the command as it is sent to the workflow, without the corrected title, which the store adds to the record.
+// ForWorkflow returns the part of the command that the workflow gets. It clears Amended.Title, which the store adds to the event itself.
 func (c Command) ForWorkflow() procedure.Command {
 	if c.Amended != nil {
 		amended := *c.Amended
@@ -114,8 +114,8 @@ type PastCall struct {
 	Calendars []*calendar.Calendar
 }
 
-// Subject returns why the activity refused or failed, which a workflow puts in the subject of the first task opened after the
-// call. Without such a subject it returns a general reason.
+// Subject returns the reason with which the activity probably refused or failed. It takes the subject of the first task opened after the
+// call, where workflows put that reason. If there is no such subject, it returns a general Chinese reason.
 func (c PastCall) Subject() string {
 	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
 		return o.Subject

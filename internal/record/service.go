@@ -44,7 +44,7 @@ type ServiceAccount struct {
 // User returns the id under which the account acts.
 func (a ServiceAccount) User() string { return procedure.ServiceUser(a.Code) }
 
-// Has reports whether the account has one of the scopes.
+// Has reports whether the account has at least one of the given permission scopes.
 func (a ServiceAccount) Has(scopes ...string) bool {
 	return slices.ContainsFunc(scopes, func(s string) bool { return slices.Contains(a.Scopes, s) })
 }

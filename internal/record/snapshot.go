@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Snapshot builds the state that permission checks read from a case's rows. clocks are the case's deadlines; without
-// them the snapshot has no clocks.
+// Snapshot builds, from a case's rows, the state that permission checks read. of is the case's procedure. clocks are the case's
+// deadlines; if the caller passes none, the snapshot has no clocks.
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	k := d.Case
 	snapshot := procedure.Snapshot{
@@ -48,8 +48,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	return snapshot
 }
 
-// clockSnapshot returns the deadline as permission checks read it. held means that a stage of the procedure pauses it, not a
-// user.
+// clockSnapshot returns the deadline as permission checks read it. held means that an open stage, and not a user, has paused the clock.
 func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 	return procedure.ClockSnapshot{
 		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,

@@ -22,7 +22,7 @@ type Verification struct {
 	Broken []Break `json:"broken"`
 }
 
-// IsIntact reports whether the record is intact.
+// IsIntact reports whether the verification found no break in the case's hash chain.
 func (v Verification) IsIntact() bool { return len(v.Broken) == 0 }
 
 // Break is a point at which a record was altered after it was written.

@@ -109,7 +109,7 @@ func (t Task) Asks() string {
 	return t.Does
 }
 
-// Answers returns the answers that the task accepts now: its own options, or a helper's advice.
+// Answers returns the answers that the task accepts now: procedure.HelperOptions while it is delegated (委派), and otherwise t.Options.
 func (t Task) Answers() []procedure.Option {
 	if t.Owner != nil {
 		return procedure.HelperOptions()
@@ -131,7 +131,7 @@ type Copy struct {
 	ReadBy    string           `json:"read_by,omitempty"`
 }
 
-// ClosedFor returns why the task was closed without an answer; empty: it was not.
+// ClosedFor returns why the task was closed without an answer, or "" if it is open or was answered.
 func (t Task) ClosedFor() procedure.DropCause {
 	return procedure.Dropped{Why: t.WhyClosed, Cause: t.DropCause}.Reason()
 }

@@ -14,8 +14,8 @@ import (
 // streetSuffix ends the full name of a street. Notices name the street without it.
 const streetSuffix = "办事处"
 
-// Renamer returns a replacer from the names that units have had since a moment to their present names. It leaves other units'
-// names unchanged, and so the texts in typed, which users entered (an address, a supplier), if they merely contain a former name.
+// Renamer returns a replacer that turns the names which units have had since a moment into their present names. typed lists texts that
+// users entered (an address, a supplier). The replacer keeps these, and other units' names, if they merely contain a former name.
 func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	names := map[string]string{}
 	for _, u := range units {

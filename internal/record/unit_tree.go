@@ -19,7 +19,7 @@ func TreeOf(units []Unit) Tree {
 	return t
 }
 
-// Successor returns the code of the unit into which a unit was merged, or its own.
+// Successor returns the code of the unit into which the unit code was merged, or code itself if that unit was not merged.
 func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
 // Successors returns the distinct codes, with each merged unit replaced by its successor.
@@ -59,7 +59,7 @@ func (t Tree) Qualify() {
 	}
 }
 
-// Reorganise applies a move or a merge, or returns the reason against it and changes nothing. It does not check r.Area.
+// Reorganise moves or merges a unit in t, in place, or refuses. A merge disables the unit and moves its children. r.Area is not checked.
 func (t Tree) Reorganise(r Reorganisation) error {
 	if err := t.checkReorganisation(r); err != nil {
 		return err
@@ -112,6 +112,8 @@ func parentLevel(l procedure.Level) procedure.Level {
 	return ""
 }
 
+// checkReorganisation refuses a merged unit; a target that is disabled, below the unit, already its parent or of the wrong level; and the
+// merge of a city, of a district, or across districts.
 func (t Tree) checkReorganisation(r Reorganisation) error {
 	u, to := t[r.Unit], t[r.To]
 	invalid := func(code, format string, args ...any) error {

@@ -33,6 +33,7 @@ type attempt struct {
 	seated           map[string][]procedure.Holder
 }
 
+// newAttempt returns one trial run of the search s. picks maps a choice's key to the alternative to take instead of the likeliest.
 func newAttempt(s *search, picks map[string]int) *attempt {
 	return &attempt{search: s, picks: picks, script: workflows.Script{Start: s.events[0].At}, sentCommands: map[string]bool{"": true, s.filing.Command: true},
 		sentShownSignals: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
@@ -62,8 +63,8 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld implements workflows.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the
-// change to a.script.Old. For a change that is checked repeatedly (name@when), the first guess is old if an earlier one was.
+// IsOld implements workflows.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the change
+// to a.script.Old. For a change that is checked repeatedly (name@when), it first guesses the old path if an earlier check took it.
 func (a *attempt) IsOld(change string) bool {
 	name, _, repeated := strings.Cut(change, "@")
 	wasOld := repeated && slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
@@ -74,7 +75,7 @@ func (a *attempt) IsOld(change string) bool {
 	return old
 }
 
-// pick returns the index, 0 by default, of the one of n alternatives that this attempt takes at the choice key. It records the
+// pick returns which of n alternatives this attempt takes at the choice named key: a.picks[key], or 0, the likeliest. It records the
 // choice, so that the search can revise it. lasting means that a wrong pick may show only much later.
 func (a *attempt) pick(key string, n int, lasting bool) int {
 	picked := a.picks[key]
@@ -118,7 +119,7 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 	return m, true
 }
 
-// options lists the workflow's possible next inputs: first those that explain the next event, then instant ones, then those due.
+// options lists the blocked workflow's possible next inputs (commands, signals, activity results, timers), the likeliest first.
 func (a *attempt) options(b workflows.Blocked) []option {
 	if a.matched == len(a.events) {
 		return a.optionsAfterLastEvent(b)
@@ -199,7 +200,7 @@ func (a *attempt) recordActivityOption(c *workflows.Call, now time.Time) option 
 	}
 }
 
-// timerOptions returns moves that fire timers: named has those that would cause event next, due the others expired by its time.
+// timerOptions returns moves that fire timers. named fires those that would cause the event next; due fires the others expired at next.At.
 func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named, due []option) {
 	names := func(*workflows.Timer) bool { return false }
 	switch {

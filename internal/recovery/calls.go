@@ -11,8 +11,8 @@ import (
 // callSystemActivity is the activity that calls another system. It may be retried for days, and an event records when it returns.
 const callSystemActivity = "CallSystem"
 
-// callSystemOptions returns the move that completes the latest CallSystem activity of the definition step that event next ends,
-// or nil if next is no CallEnded. Earlier calls of that step were cancelled.
+// callSystemOptions returns the move that completes a CallSystem activity if the event next is its CallEnded, and otherwise nil. It takes
+// the latest call of the definition's step, because the earlier calls of that step were cancelled.
 func callSystemOptions(calls []*workflows.Call, next procedure.Event) []option {
 	if next.Type != procedure.CallEnded {
 		return nil

@@ -80,7 +80,7 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, 
 	return all, nil
 }
 
-// readCommand returns a stored command as its workflow got it. seq is the event that needs it.
+// readCommand returns a stored command as its workflow got it. If it is missing, the error is CodeUnrecoverable and names event number seq.
 func (s *search) readCommand(id string, seq int64) (procedure.Command, error) {
 	stored, err := s.Store.Command(s.ctx, id)
 	if procedure.AsError(err) != nil {

@@ -32,8 +32,8 @@ func hasOpenCaseFiledAbout(events []procedure.Event) bool {
 }
 
 // possibleSenders returns the numbers of the cases that may have signalled this case: joined cases, cases filed about it, and its parent.
-// Its own children seldom send a signal that its events do not show, and there may be hundreds, so open ones are included only if running
-// is set, and closed ones only if ended is.
+// It adds the open children if running is true, and the closed children if ended is true. Children are optional because there may be
+// hundreds, and they seldom send a signal that the parent's events do not show.
 func possibleSenders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {

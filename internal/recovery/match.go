@@ -27,8 +27,8 @@ var ignoredMembers = []string{
 // requiredMembers are the members that every release has written if they had a value.
 var requiredMembers = []string{"due", "to", "recused", "overdue", "deadline"}
 
-// covers reports whether the JSON value emitted equals recorded, apart from ignoredMembers and from added members that are not in
-// requiredMembers.
+// payloadsMatch reports whether two decoded JSON values are equal. It skips ignoredMembers, and the members that only emitted has,
+// unless they are in requiredMembers.
 func covers(recorded, emitted any) bool {
 	switch recorded := recorded.(type) {
 	case map[string]any:
@@ -44,7 +44,7 @@ func covers(recorded, emitted any) bool {
 	return recorded == emitted
 }
 
-// payload decodes the payload of an event. One that cannot be decoded is zero, and matches nothing.
+// payload decodes the JSON payload of an event. It ignores a decoding error, so the result may be zero or incomplete.
 func payload[P any](e procedure.Event) (p P) {
 	_ = json.Unmarshal(e.Data, &p)
 	return p

@@ -157,7 +157,7 @@ func (f fixedCalendar) Calendar(context.Context, string) (*calendar.Calendar, er
 	return f.cal, nil
 }
 
-// recordedAddressees returns the holders for a request that opens no stage: the recipients of the next copies, or an amendment's unit.
+// recordedAddressees returns the holders for a request that opens no stage: whom the next events copy (抄送), or the unit that amends.
 func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []procedure.Holder) {
 	for _, e := range a.events[a.matched:] {
 		if e.Type == procedure.AmendmentOpened && holders == nil {
@@ -233,7 +233,7 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 	return p
 }
 
-// sortLikeEarlierRound sorts holders in the order of earlier. New ones come last.
+// sortLikeEarlierRound sorts holders in place into the order that they have in earlier, and returns them. New holders come last.
 func sortLikeEarlierRound(holders, earlier []procedure.Holder) []procedure.Holder {
 	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.IsSame)) }
 	slices.SortStableFunc(holders, func(x, y procedure.Holder) int { return cmp.Compare(place(x), place(y)) })
@@ -253,7 +253,7 @@ func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []proced
 	return tasks
 }
 
-// findUnmannedEvent returns the event that says, directly after a task has opened, that nobody can act on it.
+// findUnmannedEvent returns the payload of the TaskUnmanned event that directly follows the opening of a task, or nil if there is none.
 func (a *attempt) findUnmannedEvent(task string) *procedure.Tasked {
 	var seq int
 	_, _ = fmt.Sscan(task[strings.LastIndex(task, ".")+1:], &seq) // its id ends with the number of its event
@@ -307,8 +307,8 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 	return nil
 }
 
-// possibleSuperiors lists the holders that Plan may have returned as the superior of tasks, the likeliest first; nil means none.
-// The target of a manual escalation comes last, because it skips a superior whose post is vacant or does not exist.
+// possibleSuperiors lists what Plan may have returned as the superior of tasks, the likeliest first; a nil element means no superior.
+// The target of a manual escalation comes last, because such an escalation skips a superior whose post is vacant or does not exist.
 func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan) []*procedure.Holder {
 	likely := cmp.Or(a.recordedSuperior(tasks, false), today.Superior)
 	candidates := []*procedure.Holder{likely, nil}

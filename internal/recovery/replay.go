@@ -23,7 +23,7 @@ type replayResult struct {
 	head        int64
 	closed      bool
 	provisional bool // it has had a deadline in a year without published days off
-	heard       int  // signals of other cases that the search was given
+	heard       int  // how many signals of other cases the search was given
 	script      []byte
 	sent        []Signal // the signals that the case sent, as far as the replay got
 	why         error    // why the case cannot be rebuilt; nil if it can
@@ -43,8 +43,8 @@ type replayer struct {
 	searched, failed bool
 }
 
-// replay finds the script of a case. Linked cases depend on each other's signals, so it repeats while one fails and another gets
-// further. A case that cannot be rebuilt has the reason in the result's why; the error is for failures such as the database's.
+// replay finds the script (the inputs) that reproduces a case's events. Linked cases need each other's signals, so it repeats while one
+// fails and another gets further. If the case cannot be rebuilt, the result's field why says so; err is only for technical failures.
 func (r *replayer) replay(ctx context.Context, number string) (*replayResult, error) {
 	for {
 		r.visited, r.searched, r.failed = map[string]bool{}, false, false
@@ -133,7 +133,7 @@ func (out *replayResult) findScript(s *search) error {
 	return nil
 }
 
-// noteMismatch marks the case as unrecoverable at event e, and adds the signals that its events imply.
+// noteMismatch records in out that the replay failed at event e because of detail, and adds to out.sent the signals that s.events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
 	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, formatEventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
@@ -144,7 +144,7 @@ func formatEventTime(e procedure.Event) string {
 	return e.At.In(calendar.Zone).Format("2006-01-02 15:04")
 }
 
-// encodeScript stores the encoded script, and marks the case as unrecoverable if the script is too large.
+// encodeScript sets out.script to the encoded script. If that exceeds workflows.MaxScript, it sets out.why and returns no error.
 func (out *replayResult) encodeScript(script workflows.Script) (err error) {
 	out.script, err = script.Encode()
 	if len(out.script) > workflows.MaxScript {

@@ -135,6 +135,7 @@ func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	return list
 }
 
+// carriesDeadline reports whether e starts, resumes or redates a clock, so that its payload is a procedure.Clocked with a deadline.
 func carriesDeadline(e procedure.Event) bool {
 	return e.Type == procedure.ClockStarted || e.Type == procedure.ClockResumed || e.Type == procedure.ClockRedated
 }

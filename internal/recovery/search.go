@@ -51,7 +51,7 @@ const (
 	maxAlternatives = 12
 )
 
-// run returns the attempt that reproduces the record, or else the one that gets furthest.
+// run returns the attempt that reproduces the record, or else the furthest one within maxAttempts and maxSearchTime. It sets s.exhausted.
 func (s *search) run() (*attempt, error) {
 	limited, cancel := context.WithTimeout(s.ctx, maxSearchTime)
 	defer cancel()
@@ -100,7 +100,7 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-// runAttempt plays the workflow once in memory, taking the given alternatives at its choices, and returns how far it got.
+// runAttempt replays the workflow once in memory, and returns how far it got. picks gives the alternative to take, by choice.key.
 func (s *search) runAttempt(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
@@ -134,8 +134,8 @@ type choice struct {
 	delay   bool // the pick is the number of events before which a signal does not arrive
 }
 
-// alternatives returns the other picks to try at c, at most maxAlternatives. For a signal's delay they are near matched, the
-// number of events that the failed attempt reproduced.
+// alternatives returns the picks other than c.picked to try at c, at most maxAlternatives. If c is a signal's delay, they are the longer
+// delays within one of matched, which is the number of events that the failed attempt reproduced.
 func (c choice) alternatives(matched int) (picks []int) {
 	if c.delay {
 		return slices.DeleteFunc([]int{matched + 1, matched, matched - 1}, func(n int) bool { return n <= c.picked })

@@ -122,12 +122,12 @@ type Batch struct {
 	signals []Signal
 }
 
-// Batch returns an empty Batch for recovering cases on the request by. A dry batch only checks whether cases can be rebuilt.
+// Batch returns an empty Batch for recovering cases. by is passed on when it terminates a workflow. A dry batch only checks the cases.
 func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
 	return &Batch{replayer: replayer{Service: s, known: map[string]*replayResult{}}, by: by, dry: dry}
 }
 
-// SetDry makes the batch dry or not. It keeps the scripts that it has found.
+// SetDry sets whether Recover only checks cases (dry) or rebuilds them. The batch keeps the results of the replays that it has run.
 func (b *Batch) SetDry(dry bool) { b.dry = dry }
 
 // Recover gives an open case a new workflow that continues after its last event, and terminates that of a closed case. The record does not

@@ -27,7 +27,7 @@ func (s Signal) subjectCase() string {
 	return ""
 }
 
-// isDemand reports whether a signal asks its receiver to act while the sender goes on.
+// isDemand reports whether s is FamilyNews that neither links a child nor reports an end: its sender goes on and asks the receiver to act.
 func (s Signal) isDemand() bool {
 	news, is := s.Payload.(procedure.FamilyNews)
 	return is && news.Joins == nil && news.Outcome.State == ""
@@ -87,8 +87,8 @@ func signalCausing(e procedure.Event) (name string, payloads []any) {
 // maxEarly is how many events before its own a signal is tried.
 const maxEarly = 100
 
-// shownSignalOptions returns the move that delivers the first undelivered signal which causes one of the next maxEarly events.
-// The move is in now if that event is the next one, and otherwise in early.
+// shownSignalOptions finds the first of the next maxEarly recorded events that an undelivered signal causes, and returns an option that
+// delivers the signal. The option is in the result now if that event is the next one, and otherwise in the result early.
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
 		name, payloads := signalCausing(a.events[i])
@@ -112,8 +112,8 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 	return nil, nil
 }
 
-// signalOptions returns moves that deliver the pending signals of a.incoming, not before now: due has those sent by time by, and
-// later the others. It offers only the first signal about each case, so that they keep their order.
+// signalOptions returns options that deliver, not before now, the first pending signal of a.incoming about each case: in due if it was
+// sent by the time by, else in later. It skips a signal that a.picks delays, or whose case is not yet linked as a child.
 func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	var waiting []string
 	for i, s := range a.incoming {
@@ -152,6 +152,7 @@ func (a *attempt) isLinkedLater(number string) bool {
 	return a.matched < linked[number]
 }
 
+// signalMove returns the move that delivers a signal at a time. It overwrites a.failure with the error of encoding payload, even if nil.
 func (a *attempt) signalMove(name string, payload any, at time.Time) workflows.Move {
 	m := workflows.Move{At: at, Signal: name}
 	m.Value, a.failure = json.Marshal(payload)

@@ -32,7 +32,7 @@ func Admission() admission.Form {
 	}
 }
 
-// AdmissionOn returns Admission with another title, and with dates that are valid today. Any communities replace its five.
+// AdmissionOn returns Admission with the given title, and with dates that are valid today. communities, if given, replace the usual five.
 func AdmissionOn(today calendar.Date, title string, communities ...string) admission.Form {
 	f := Admission()
 	f.Title, f.Exit = title, "到期自动退出"

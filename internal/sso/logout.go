@@ -14,8 +14,8 @@ const (
 	logoutFresh = 5 * time.Minute
 )
 
-// Left verifies a logout token of OpenID Connect Back-Channel Logout (2.6), and returns its subject, session or both.
-// The library's VerifyLogout demands exp, as the standard does; Glewlwyd and Hydra send none.
+// Left verifies a logout token of OpenID Connect Back-Channel Logout (2.6), and returns the subject, the session or both that logged out.
+// Unlike the standard and the library's VerifyLogout, it accepts a recent token without exp, because Glewlwyd and Hydra send none.
 func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	at, err := p.discover()
 	if err != nil {

@@ -91,7 +91,7 @@ func (p *Provider) oauthConfig(at *oidc.Provider, a Attempt) *oauth2.Config {
 		Scopes: append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...)}
 }
 
-// Begin returns the provider's authorisation URL.
+// Begin returns the provider's authorisation URL, to which the browser goes to start the sign-in a. It fails if discovery does.
 func (p *Provider) Begin(a Attempt) (string, error) {
 	at, err := p.discover()
 	if err != nil {
@@ -159,7 +159,7 @@ type claims map[string]any
 
 func (c claims) text(name string) string { s, _ := c[name].(string); return s }
 
-// satisfy reports whether the claims satisfy a rule of Config.Create: "yes", or claim=value.
+// satisfy reports whether c meets a rule of Config.Create: "yes" always, "" never, and claim=value if the claim is or lists the value.
 func (c claims) satisfy(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)

@@ -16,8 +16,8 @@ type Check struct {
 
 const checkTimeout = 2 * time.Second
 
-// Handler serves /metrics, /healthz and /readyz. It is for monitoring systems and runs on its own listener, because
-// its data is not public.
+// Handler serves /metrics, /healthz and /readyz, which answers 503 with the name of the first of checks that fails. It is for
+// monitoring systems and runs on its own listener, because its data is not public.
 func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", m.metricsHandler())

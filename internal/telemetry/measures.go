@@ -61,7 +61,7 @@ func methodLabel(method string) string {
 	return "other"
 }
 
-// ExportPool exports the statistics of a database connection pool.
+// ExportPool registers Prometheus metrics for the statistics of a database connection pool, labelled with name.
 func (m *Measures) ExportPool(name string, pool *sql.DB) error {
 	return m.registry.Register(collectors.NewDBStatsCollector(pool, name))
 }

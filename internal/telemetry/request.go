@@ -28,8 +28,7 @@ func ObservationOf(ctx context.Context) *Observation {
 	return &Observation{}
 }
 
-// NoteCase records the case of a request. It sets the span attribute at once, because child spans copy it when they
-// start.
+// NoteCase sets the case number on the request's Observation, and at once on its span, because child spans copy it when they start.
 func NoteCase(ctx context.Context, number string) {
 	ObservationOf(ctx).Case = number
 	trace.SpanFromContext(ctx).SetAttributes(Case.String(number))

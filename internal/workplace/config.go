@@ -28,14 +28,14 @@ type Config struct {
 // standardQuota is the monthly quota of 钉钉's standard edition.
 const standardQuota = 10_000
 
-// On reports whether an app is configured.
+// On reports whether a workplace app (企业微信 or 钉钉) is configured. It does not validate the settings.
 func (c Config) On() bool { return c.Vendor != "" }
 
 func (c Config) vendor() Vendor { return Vendor(c.Vendor) }
 
 func (c Config) agentID() int64 { n, _ := strconv.ParseInt(c.AgentID, 10, 64); return n }
 
-// Quota returns the monthly quota of calls, or 0 if there is none.
+// Quota returns how many charged API calls the vendor allows in a month, or 0 if they are unlimited.
 func (c Config) Quota() int {
 	if c.vendor() != DingTalk {
 		return 0

@@ -89,8 +89,8 @@ func (d *dingTalk) callOldAPI(ctx context.Context, path string, body object, ans
 	})
 }
 
-// countCall counts a call against the monthly quota if the vendor served it, and returns its error unchanged. Tokens, sign-in and the
-// directory are free.
+// countCall counts a call that ended with err against the monthly quota, if err is nil or of class Refused or NoMember. It returns err.
+// Calls for tokens, sign-in and the directory are free, and do not pass through it.
 func (d *dingTalk) countCall(ctx context.Context, err error) error {
 	if d.meter != nil && (err == nil || ClassOf(err) == Refused || ClassOf(err) == NoMember) {
 		d.meter(context.WithoutCancel(ctx))

@@ -31,7 +31,7 @@ func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 	return m.UnionID, err
 }
 
-// CreateTodo creates a to-do and returns its id at 钉钉. If one from the same source exists, it returns what FindTodo does.
+// CreateTodo creates a to-do and returns its id at 钉钉. If one with t.Source exists, it returns that one's id, or "" if it is not open.
 func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	body := object{"sourceId": t.Source, "subject": truncate(singleLine(t.Subject), dingTalkSubject, utf16Length), "executorIds": []string{t.Owner},
 		"detailUrl": object{"appUrl": t.Link, "pcUrl": t.Link}, "isOnlyShowExecutor": true}

@@ -49,7 +49,7 @@ type meaning struct {
 	reason, advice string
 }
 
-// explainCode returns the Error that meanings gives a vendor's error code; an unknown one is Refused. words is the vendor's message.
+// explainCode builds the Error for a vendor's error code from meanings; an unknown code gets class Refused. words is the vendor's message.
 func (v Vendor) explainCode(meanings map[string]meaning, code, words string) *Error {
 	m, known := meanings[code]
 	if !known {

@@ -74,8 +74,8 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 	return err
 }
 
-// settleReceipt stores whether message s was delivered and its account exists, or when to ask again. dropped is the vendor's reason
-// for not delivering it, if any, and fails the delivery.
+// settleReceipt stores the result o of asking whether message s was delivered, or when to ask again, and whether the recipient's account
+// exists. dropped is the vendor's reason for not delivering s, and fails the delivery. If the last query fails, only its error is noted.
 func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
 	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || o.Err == nil && dropped == "" {
 		l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))

@@ -28,8 +28,8 @@ var errStore = errors.New("数据库没有回答，没有发出")
 // Station returns the key that groups messages by destination: always "", because all go to one app. It implements notify.Sender.
 func (*Link) Station(notify.Parcel) string { return "" }
 
-// Send sends each parcel as a card and queues its to-do, and returns one error for each. After a failure that concerns everybody, the
-// remaining parcels are not attempted. It implements notify.Sender.
+// Send queues each parcel's to-do, sends the parcel as a card, and returns one error for each. After a failure that concerns everybody,
+// it sends no more cards but still queues the to-dos. It implements notify.Sender.
 func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var stop error

@@ -52,8 +52,8 @@ const (
 
 func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
-// recordPartStatus stores or clears the faults of a use of the app (p) and of the monthly quota, after a call that ended with err.
-// An error about one person or one request clears the fault of p, and a rate limit changes nothing.
+// recordPartStatus updates the operator's faults after a call for p that ended with err. Down and Setup errors store a fault of p, except
+// for Todos; a rate limit changes nothing; all else clears it. Exhausted stores the quota's fault, and a successful charged call clears it.
 func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return

@@ -115,8 +115,8 @@ func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err erro
 // maxRefusals is how often the vendor may refuse to close a to-do, as it does for somebody who has left. That takes about a day.
 const maxRefusals = 100
 
-// settleTodo stores the result of an attempt on a to-do. It deletes a to-do that is closed or cannot be delivered, and schedules a retry
-// after any other failure.
+// settleTodo stores the result of an attempt on a to-do, with a retry after a failure. It deletes the to-do once it is closed, its account
+// is unknown, or the vendor refuses to close it after maxRefusals failures. A database error in o is returned, and nothing is stored.
 func (l *Link) settleTodo(ctx context.Context, t Todo, o retry.Outcome) error {
 	switch class := ClassOf(o.Err); {
 	case isStoreError(o.Err):

@@ -111,7 +111,7 @@ type request struct {
 	body               any
 }
 
-// exchange sends a rate-limited request and decodes its JSON response into each of answers. Only a 2xx or 4xx status is no error.
+// exchange sends r at the allowed rate and decodes the JSON response into each of answers. A status other than 2xx or 4xx is an error.
 func (t *transport) exchange(ctx context.Context, r request, answers ...any) (status int, err error) {
 	if err := t.pace.Wait(ctx); err != nil {
 		return 0, t.errUnreachable(context.DeadlineExceeded)

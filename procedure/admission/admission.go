@@ -142,7 +142,7 @@ func workdaySpan(figure string) *procedure.Span {
 // Execution is the basis on which admitted work ends without a decision.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
-// Rejection returns the outcome of an application that the joint meeting rejected. figures say whether it may be filed again.
+// Rejection returns the outcome of an application that the joint meeting rejected. Its text mentions reapplying if figures allow that.
 func Rejection(figures map[string]int64) procedure.Outcome {
 	const rejected = "联席会议不予准入"
 	advice := "；有新的事实可以再申请"

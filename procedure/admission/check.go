@@ -24,7 +24,7 @@ type Context struct {
 	Communities []string     // unit codes of the district's communities
 	// Uncovered maps the number of an admitted list item to the form's communities that the item does not bind.
 	Uncovered map[string][]string
-	// Earlier is the case that Renews or Reapplies names, when the applicant's unit has it.
+	// Earlier holds, by number, the cases that Form.Renews and Form.Reapplies name, if the applicant's unit filed them.
 	Earlier map[string]Earlier
 	// Filed is the filing day of a form under correction (补正), from which its lead time counts. It is zero for a new form.
 	Filed calendar.Date
@@ -37,7 +37,7 @@ type Earlier struct {
 	Reason    string // the joint meeting's reason for rejecting it
 }
 
-// Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
+// Check returns the findings on an application, including its matches on the task lists. A finding at level Block refuses the form.
 func Check(f Form, c Context) []procedure.Finding {
 	var k checker
 	k.checkTextFields(f)
@@ -146,7 +146,7 @@ func (k *checker) checkDates(f Form, c Context) {
 	}
 }
 
-// earliestStart returns the first day on which work that is not urgent may begin.
+// earliestStart returns the first day for work that is not urgent: the filing day plus the lead time. provisional: holidays are missing.
 func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
 }
@@ -164,7 +164,7 @@ func (k *checker) suggestEarliestStart(f Form, c Context) {
 	}
 }
 
-// checkMoney checks the funds and the workload for each community.
+// checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero funds, or notes the total.
 func (k *checker) checkMoney(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
@@ -242,7 +242,7 @@ const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交�
 // NoList is the message for a district that has no lists yet.
 const NoList = "本区还没有清单"
 
-// checkLists matches the form against the district's task lists. It blocks work on the negative list, and warns of listed work.
+// checkLists blocks work on the district's negative list (but see checkNegativeMention), and warns of other matches or of missing lists.
 func (k *checker) checkLists(f Form, c Context) {
 	if c.NoList {
 		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")

@@ -26,7 +26,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	return k.Findings
 }
 
-// checkDecidedDates blocks invalid or expired dates of the joint meeting, and warns of a past start or a longer term than applied.
+// checkDecidedDates blocks invalid or expired work dates that the joint meeting set. It warns of a past start or days not applied for.
 func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
 	k.checkTerm(f)
 	if f.Start.IsZero() || k.blockFarDates(f, today) {

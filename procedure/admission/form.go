@@ -75,7 +75,7 @@ func (f Form) Facts(department string) Facts {
 		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen}
 }
 
-// Text returns the text that is matched against the lists.
+// Text returns the title and the content on two lines: the text that is matched against the district's task lists.
 func (f Form) Text() string { return strings.Join([]string{f.Title, f.Content}, "\n") }
 
 // Money returns the total for all communities, in fen.
@@ -90,5 +90,5 @@ const (
 	maxPersonDays  = 100_000
 )
 
-// Parse decodes a form strictly.
+// Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }

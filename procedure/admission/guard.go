@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// RefusedAnswers refuses the joint meeting's plain approval once the work's last day has passed: the work then needs new dates.
+// RefusedAnswers returns the answers that cannot be given now, with the reason: only Agree at Decision, once the work's last day is past.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil

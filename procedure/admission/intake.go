@@ -161,8 +161,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 // maxAlike bounds the applications for the same work that a check names.
 const maxAlike = 20
 
-// findRunningDuplicates returns up to maxAlike open admissions of a district that ask for the same work as a form. It skips
-// forms that no longer parse.
+// findRunningDuplicates returns up to maxAlike open admissions of a district for the same work as f. It skips forms that no longer parse.
 func (i intake) findRunningDuplicates(ctx context.Context, district string, f Form) ([]Running, error) {
 	var out []Running
 	for a, err := range i.RunningTitled(ctx, district, Kind, f.hasSimilarTitle) {
@@ -179,7 +178,7 @@ func (i intake) findRunningDuplicates(ctx context.Context, district string, f Fo
 	return out, nil
 }
 
-// Alike returns the other open applications for the same work as a case, except those that renew it or that it renews.
+// Alike returns up to maxAlike other open applications for the same work as a case, except those that renew it or that it renews.
 func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil {

@@ -122,8 +122,8 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 	return out, nil
 }
 
-// claimAndLoadReappliedCase takes an optimistic lock on the unit, and returns the state and reason for rejection of the case
-// named. Reapplied counts all reapplications since the first application; it is 0 for a correction, which was checked when filed.
+// claimAndLoadReappliedCase takes an optimistic lock on the unit that filed named, and returns that case's state and reason for rejection.
+// Reapplied counts all reapplications since the first application; it is 0 for a correction, whose limit was checked at the filing.
 func (i intake) claimAndLoadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err

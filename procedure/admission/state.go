@@ -25,6 +25,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 	return s, err
 }
 
+// applyEvent updates s with one event: it records the scope of a filing or correction, or an answer of the joint meeting.
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	switch p := payload.(type) {
 	case procedure.Started:

@@ -27,8 +27,7 @@ func (f Facts) Item(number string) procedure.ListItem {
 	return item
 }
 
-// ListEntry returns the admitted work with the joint meeting's conditions, or nil if the form does not parse. names maps unit
-// codes to names.
+// ListEntry returns the admitted work with the joint meeting's conditions, or nil if form does not parse. names maps unit codes to names.
 func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]string) ([]string, error)) (*procedure.Work, error) {
 	f, err := Parse(form)
 	if err != nil {

@@ -172,8 +172,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，办结", Effect: procedure.Forward, Opinion: true, Attachment: true}}}
 )
 
-// SealedCount returns the variant of the Count stage that is used while paper ballots can still be entered. Its answer ends the
-// entry and reveals the totals.
+// SealedCount returns the Count stage as worded while paper ballots can still be entered: its answer ends entry and reveals the totals.
 func SealedCount() procedure.Stage {
 	s := Count
 	s.Does = "录完截止前收到的表决票，再开票计票"

@@ -9,7 +9,7 @@ import (
 // IsResidentsVote reports whether the vote is governed by the residents' committee law rather than the law of owners.
 func (f Facts) IsResidentsVote() bool { return f.LegalKind == Resident }
 
-// HostName returns the organiser's name as it signs notices.
+// HostName returns the name that signs a vote's notices: the unit's name plus 业主委员会 if r is OwnersCommittee, or else 居民委员会.
 func HostName(unit string, r procedure.Role) string {
 	if r == procedure.OwnersCommittee {
 		return unit + "业主委员会"
@@ -46,7 +46,7 @@ var residentBases = map[string]procedure.Basis{
 
 const opinions = "opinions" // 询异
 
-// chooseBasis returns the legal basis of the stage or period name: residentBases[name] if residents vote and it exists, or ofOwners.
+// chooseBasis returns the legal basis of the named stage or period. It is ofOwners, unless residents vote and residentBases has one.
 func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basis {
 	if b, ok := residentBases[name]; ok && f.IsResidentsVote() {
 		return b
@@ -54,7 +54,7 @@ func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basi
 	return ofOwners
 }
 
-// RollDisplay returns how long the roll is shown before the vote, and why.
+// RollDisplay returns how long the roll is displayed before the vote, and the legal basis.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
 	return *daySpan(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
 }
@@ -70,13 +70,12 @@ func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	return *daySpan(AgendaNotice), procedure.Basis{Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会", Tag: "T"}
 }
 
-// Opinions returns how long the provisional result is open to objections (询异), and why.
+// Opinions returns how long the provisional result is open to objections (询异), and the legal basis.
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
 	return *daySpan(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
 }
 
-// ResultDisplay returns the minimum display period of the final result, and its basis. No locality can shorten what the law fixes for
-// residents.
+// ResultDisplay returns the final result's minimum display period and its basis. No locality can shorten the legal one for residents.
 func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	if f.IsResidentsVote() {
 		return *daySpan(Disclosure), disclosure

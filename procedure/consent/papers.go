@@ -120,8 +120,8 @@ func (f Facts) describeVotingMethods() string {
 // ChoiceReaders names, for voters, everybody who can read their choice: the organisers, the witnesses and the auditor.
 const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// describeChoiceReaders returns a paragraph on who can read a voter's choice and when, followed by the warning text reveals.
-// For a vote on an official platform, or with unsealed ballots, it returns only reveals.
+// describeChoiceReaders returns a paragraph on who can read a voter's choice and when, followed by the warning text reveals. An empty
+// reveals selects the legacy wording, for replay. On an official platform, or with unsealed ballots, it returns only reveals.
 func (f Facts) describeChoiceReaders(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals

@@ -15,7 +15,7 @@ const formerReadBy = "截止以后，组织者和审计可以查看每户的选�
 // formerReadEarly precedes formerReadBy in a poll that shows running totals.
 const formerReadEarly = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
 
-// BareRollNotice returns the legacy roll notice without totals, for replay. until and objections are the last days of both periods.
+// BareRollNotice returns the legacy roll notice without totals, for replay. until and objections are the last days to display and object.
 func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.IsResidentsVote() {

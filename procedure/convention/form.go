@@ -52,7 +52,7 @@ type Facts struct {
 	Meeting
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Check validates a form at a stage; the empty stage is the filing.

@@ -12,6 +12,7 @@ import (
 // Nominate is the answer that asks for a further nomination before the stage is answered.
 const Nominate procedure.Answer = "nominate"
 
+// withNominateOption appends to options the answer Nominate, which asks for a further nomination first, with label on its button.
 func withNominateOption(options []procedure.Option, label string) []procedure.Option {
 	return append(options, procedure.Option{Answer: Nominate, Label: label, Said: "先补充提名", Effect: procedure.Stop, Opinion: true,
 		After: "选举委员会登记补充提名，街道审查以后回到本环节"})
@@ -35,7 +36,7 @@ func joinNames(people []Person) string {
 	return strings.Join(procedure.Map(people, func(p Person) string { return p.Name }), "、")
 }
 
-// checkVetted checks that every candidate and every newly withdrawn person has passed the vetting.
+// checkVetted blocks candidates and newly withdrawn people who were not vetted, and candidates who fail checkUnchanged.
 func (k *checker) checkVetted(h *history) {
 	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
 	for _, p := range k.form.People {
@@ -128,7 +129,7 @@ func (k *checker) warnOfFewCandidates(h *history) {
 	}
 }
 
-// checkBarredWinners checks the list of people whose election is void: it must add current winners only, and keep earlier names.
+// checkBarredWinners blocks a list of void elections (Form.Barred) that adds a non-winner, drops a recorded name or has no current winner.
 func (k *checker) checkBarredWinners(h *history) {
 	elected, found := h.last.winners(), false
 	for _, name := range k.form.Barred {

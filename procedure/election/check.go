@@ -11,7 +11,8 @@ const (
 // formatDay formats a day, with its year if that is not the current one.
 func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
-// checkDays sets each step's earliest day, and adds findings for days that break a legal limit, are out of order or have passed.
+// checkDays sets each step's earliest day, and adds findings for days that break a legal limit, are out of order, are past or are days
+// off. It also warns if the roll must be published again, or if objections to it may still be open when the nominees are published.
 func (k *planner) checkDays() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
@@ -42,7 +43,7 @@ func (k *planner) checkDays() {
 	}
 }
 
-// reportLate adds a finding for a step planned after its legal limit: a warning if the law allows exceptions, otherwise a block.
+// reportLate blocks a step after its legal limit, or warns if the law allows exceptions. A running election's step today counts as passed.
 func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
 		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
@@ -69,7 +70,7 @@ func (k *planner) moveDayHint() string {
 	return "请在办件里办理「变更选举日」。"
 }
 
-// reportWrongOrder adds a finding for a step that does not precede its next step. It only warns if no rule requires the order.
+// reportWrongOrder blocks a step that is not before its next step. It only warns if no rule sets the order and it precedes election day.
 func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	next := k.step(r.next)
 	if r.provision != "" {
@@ -85,7 +86,7 @@ func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	}
 }
 
-// reportPassed adds a finding for a step that has not been taken although its day has passed.
+// reportPassed reports a step not yet taken although its day is past. It blocks if the legal limit or election day is past, or else warns.
 func (k *planner) reportPassed(r stepRule, s Step) {
 	switch {
 	case r.key == Vote:

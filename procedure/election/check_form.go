@@ -51,7 +51,7 @@ func (k *checker) checkFilingFields() {
 	}
 }
 
-// checkNames checks that a list has no blank or repeated name, and between least and most names.
+// checkNames blocks a list with a blank or repeated name, or with fewer than least or more than most names. what is the list's label.
 func (k *checker) checkNames(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
@@ -93,6 +93,7 @@ func (k *checker) checkMethod() {
 	k.checkMeeting(Method)
 }
 
+// checkVoterCount blocks a number of voters outside 1 to 1,000,000. If representatives vote, it warns if another number of them is listed.
 func (k *checker) checkVoterCount() {
 	if k.form.Voters < 1 || k.form.Voters > 1_000_000 {
 		k.Block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
@@ -221,7 +222,7 @@ func (k *checker) checkPollingPlaces() {
 	}
 }
 
-// checkProxies checks the limits on proxy voting (art. 19).
+// checkProxies blocks incomplete or repeated proxies, and unlawful ones (art. 19), such as those to a candidate or too many to one agent.
 func (k *checker) checkProxies() {
 	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
 		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)

@@ -28,7 +28,7 @@ func (c *tally) nextBallotHasAllCandidates() bool {
 	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
 }
 
-// nextContests returns the contests of the next ballot, or nil before any count. Except in a tie-break, f's candidates fill them up.
+// nextContests returns the open contests for the next ballot, or nil before any count. Except in a tie-break, it adds candidates from f.
 func (c *tally) nextContests(f Form) []rules.Contest {
 	switch {
 	case c == nil:

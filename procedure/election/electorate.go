@@ -19,7 +19,7 @@ type mention struct {
 	no    *string
 }
 
-// mentions returns the named nominees, staff and both sides of each proxy. It clones f's lists, into which mention.no points.
+// mentions returns each nominee, staffer and party to a proxy who has a name. It first clones f's lists, into which mention.no points.
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
@@ -86,7 +86,7 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 	return nil
 }
 
-// declaredLines builds a substitute for a roll that was not imported, from the mentions to which the form gives a roll number.
+// rollLinesFromMentions returns a roll line for each distinct mention with a roll number. They stand in for a roll that was not imported.
 func declaredLines(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
@@ -98,8 +98,8 @@ func declaredLines(mentions []mention) (lines []electing.RollLine) {
 	return lines
 }
 
-// assignRollNumbers fills in the roll number of each mention. For mentions in the list named by field, it also blocks a wrong
-// number, asks for the number of a namesake, and returns those who are not on the roll.
+// assignRollNumbers sets the roll number of each mention that matches one line. In the list named by field, it also blocks a wrong number,
+// asks for the number of a namesake, and returns those who are not on the roll. imported is false if roll was built from the form.
 func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
@@ -139,7 +139,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
-// reportNotOnRoll warns of nominees and parties to a proxy who are not on the roll, and blocks the latter if all voters vote.
+// reportNotOnRoll warns of nominees or parties to a proxy who are not on the roll. In the mode AllVoters it blocks such a proxy instead.
 func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	names := procedure.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))

@@ -74,7 +74,7 @@ const (
 	Representatives Chooser = "representatives"
 )
 
-// Name returns the chooser's Chinese name.
+// Name returns the Chinese name of the body that chooses the election committee.
 func (c Chooser) Name() string {
 	if c == Assembly {
 		return "居民会议"
@@ -152,7 +152,7 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Stations converts the form's polling stations for the count.
+// Stations converts the form's polling stations to those that the count uses, with only their names and numbers of mobile voters.
 func Stations(of []Station) []electing.Station {
 	stations := make([]electing.Station, len(of))
 	for i, s := range of {

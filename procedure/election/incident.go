@@ -37,7 +37,7 @@ type Incidents struct {
 // decisionFields are the fields of the latest decision.
 var decisionFields = []string{"boxes", "every_box", "seal", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}
 
-// AllStations returns the announced stations followed by the added ones. One that a later announcement lists itself is not added again.
+// AllStations returns announced followed by i.Added, with Added set. It skips an added station whose name is already in announced.
 func (i Incidents) AllStations(announced []Station) []Station {
 	all := slices.Clone(announced)
 	for _, s := range i.Added {

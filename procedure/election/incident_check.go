@@ -70,8 +70,7 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 	return check, err
 }
 
-// validateDecision checks a decision about polling stations against the last ballot. It returns the checker, which holds the
-// findings and the decision, and is never nil.
+// validateDecision checks a decision about polling stations against the last ballot. k, never nil, holds the findings and the decision.
 func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incidentChecker, err error) {
 	k = &incidentChecker{Polling: p, stage: findIncidentStage(who.Stage), now: now}
 	k.decision.Measure = electing.Measure(who.Stage)
@@ -171,7 +170,7 @@ func (k *incidentChecker) requireSealDescription() {
 	}
 }
 
-// checkResumption checks and stores the new time of a resumed poll, if the form gives one; a counted box cannot be given one.
+// checkResumption checks and stores a resumed poll's new time, or warns that the form gives none. It blocks a new time for a counted box.
 func (k *incidentChecker) checkResumption() {
 	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
 		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
@@ -185,7 +184,7 @@ func (k *incidentChecker) checkResumption() {
 	k.checkPollTime()
 }
 
-// checkRepoll checks when a poll is repeated and who may vote in it, and stores both in k.decision.
+// checkRepoll checks and stores in k.decision the day and hours of a repeated poll, and whether people who have not voted may join it.
 func (k *incidentChecker) checkRepoll() {
 	k.checkPollTime()
 	k.decision.Open = k.PollOpen
@@ -237,7 +236,7 @@ func (k *incidentChecker) checkPollTime() {
 	}
 }
 
-// checkRevocation blocks revoking the decision to repeat a poll once the repeated poll has begun.
+// checkRevocation blocks revoking the decision to repeat a poll once that poll has begun or a later decision concerns the box.
 func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
 		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()

@@ -30,8 +30,8 @@ func (f Facts) Heading() Heading {
 	return Heading{Title: f.Title, Community: f.Name, Street: f.issuer("street")}
 }
 
-// Decide returns the decision that an answer makes, with its notice. It returns nil if the stage is not one of IncidentStages, or
-// the form names no station yet.
+// Decide returns the decision about polling stations that an answer to who.Stage makes, with its notice; it stores nothing.
+// It returns nil if the stage is not one of IncidentStages or, except at AddStation, if the form names no valid station.
 func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.Filer, now time.Time, h Heading) (*Decided, error) {
 	if !IsIncident(who.Stage) {
 		return nil, nil
@@ -129,7 +129,7 @@ func (k *incidentChecker) addedStationsText() (subject, text string) {
 	return subject, text + "每位选民只能在一处领票。"
 }
 
-// NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See Intake.WriteNotice.
+// NoticeBody returns the text appended to the notice of a station decision: its reason, and the polling places or how a box was sealed.
 func (p Polling) NoticeBody(n procedure.Posted, state electing.State) blocks.Body {
 	body := blocks.Pair("理由", state.LastOpinion(findIncidentStage(n.What)))
 	switch {

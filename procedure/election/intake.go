@@ -24,8 +24,8 @@ func Intake(r electing.Reads) procedure.Intake {
 	return all
 }
 
-// Check validates the form of a running election at its stage, or a new filing. For a new filing it also claims the community's
-// committee and plans the days.
+// Check validates the form of a running election at its stage, or a new filing. For a new filing it also calls ClaimCommittee and
+// plans the days. The filing of a repeated election is left to CheckRepeatFiling.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if who.Case != "" {
 		return form.CheckStage(ctx, i, who, now)
@@ -59,8 +59,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// hasStep reports whether the election has a step, as far as the form shows. The meeting notice needs an assembly, a pre-selection
-// too many nominees or none yet, and the candidates' meeting its figure. Residents' representatives cannot vote by proxy.
+// hasStep reports whether the election has a step. It lacks the meeting notice if representatives choose the committee, the pre-selection
+// if its nominees (one or more) are few enough, proxies if representatives vote, and the candidates' meeting if figures omit it.
 func (f Form) hasStep(step string, figures map[string]int64) bool {
 	switch step {
 	case MeetingNotice.Name:
@@ -109,7 +109,7 @@ func stageOf(step string) string {
 	return ""
 }
 
-// RemainingFindings returns the plan's findings about the steps from a stage onward, each moved to the form field "day".
+// RemainingFindings returns the plan's findings about the steps from stage onward, on the field "day"; nil if the plan lacks the stage.
 func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
 	step := cmp.Or(stepOf[stage], stage)
 	from := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == step })
@@ -128,8 +128,8 @@ func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int6
 	return out
 }
 
-// checkCommunity blocks a community that belongs to another street or already has a running election. It claims the community's
-// committee.
+// checkCommunity blocks a community of another street, and one with a running election of its own or of a community merged into it.
+// It calls ClaimCommittee.
 func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
 	if f.Community == "" {
 		return nil, nil

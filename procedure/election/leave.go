@@ -17,7 +17,7 @@ const ShortageFigure = "polling_day_shortage"
 // SameDay is the value of ShortageFigure that lets people vote that day, if the nomination ends in time.
 const SameDay int64 = 1
 
-// newLeaveStage makes s an amendment that records a withdrawal or death. For closed and during, see incidentStage.
+// newLeaveStage makes s an amendment that records a withdrawal or death. It is allowed in the stages during; closed is the refusal's text.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
 	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
@@ -40,8 +40,8 @@ var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
-// recordLeavers checks and stores who has withdrawn or died. At LateLeave it then calls reinstate, and at other stages
-// promoteReserves, unless a ballot was already valid.
+// recordLeavers checks and stores who has withdrawn or died; at EarlyLeave and LateLeave it adds them to "retired" too. At LateLeave
+// it then calls reinstate. At any other stage it calls promoteReserves, but only if no ballot has been valid yet.
 func (k *checker) recordLeavers(h *history) {
 	withdrew := except(k.form.Withdrawn, k.form.Died)
 	k.checkNames("deceased", "去世的候选人", k.form.Died, 0, 60)
@@ -87,8 +87,7 @@ func (k *checker) recordLeaversInRenomination(h *history) {
 	}
 }
 
-// setLeavers sets the stored form's lists of the withdrawn (withdrew) and the dead (k.form.Died), and removes both from
-// k.form.People.
+// setLeavers stores withdrew as the form's withdrawn and k.form.Died as its dead, and removes all these people from k.form.People.
 func (k *checker) setLeavers(withdrew []string) {
 	deriveList(k, "withdrawn", withdrew)
 	deriveList(k, "deceased", k.form.Died)
@@ -96,7 +95,7 @@ func (k *checker) setLeavers(withdrew []string) {
 	k.form.Normalize()
 }
 
-// reserves returns the vetted nominees for an office who neither stand nor have left, by their pre-selection votes.
+// reserves returns the vetted nominees for an office who are not candidates and have not left, sorted by most pre-selection votes.
 func (k *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
 		return p.Office != o || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(k.form.Withdrawn) || p.isAmong(h.withdrawn)

@@ -27,8 +27,8 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	return locked, nil
 }
 
-// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it.
-// They do not if a reserve took part in no pre-selection, or is tied with another.
+// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it. At
+// StandDown and EarlyLeave they do not if any reserve was in no pre-selection, is tied with another, or would join after a valid ballot.
 func (h *history) votesDecideList(stage string) bool {
 	switch {
 	case len(h.recorded.entered) == 0:

@@ -56,7 +56,7 @@ var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", S
 // maxSearchDays bounds the search for the first lawful election day. No legal period is as long.
 const maxSearchDays = 90
 
-// checkMovedDay checks a new election day against the steps already taken, and warns of its consequences.
+// checkMovedDay blocks a new election day that shortens a legal period, and MoveDay after a count. It warns of notices to publish again.
 func (k *checker) checkMovedDay(h *history) error {
 	if h.voting && k.stage == MoveDay.Name {
 		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
@@ -83,8 +83,7 @@ func (k *checker) checkMovedDay(h *history) error {
 	return nil
 }
 
-// listShortenedPeriods plans the election for another day. It returns the resulting progress, and a sentence for each legal
-// minimum period that the day would cut short.
+// listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that would be too short.
 func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
 	if p, err = h.progress.afterStage(k.stage, k.today, day); err != nil {
 		return p, nil, err
@@ -132,8 +131,8 @@ func (f Facts) Due(stage string) calendar.Date {
 	return f.Days[stage]
 }
 
-// checkNewElectionLimit blocks a new election day or tie-break day beyond the local limit after the last count, if there is a
-// limit. It only warns when no lawful day is left within the limit.
+// checkNewElectionLimit blocks a new election day or tie-break day that is more days after the last count than the figure "new_election"
+// allows (0: no limit). If no lawful day is left within that limit, it warns instead of blocking.
 func (k *checker) checkNewElectionLimit(h *history) {
 	days := k.figures["new_election"]
 	field, day := "day", k.form.Day

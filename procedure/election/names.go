@@ -30,7 +30,7 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// writeNotice returns the part of a notice that names people: who is on a list, and who was elected.
+// writeNotice decodes the form raw, folds the events before, and returns the names, reasons or results to append to the notice n.
 func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -118,7 +118,7 @@ func contestRows(contests []rules.Contest) (rows blocks.Body) {
 	return rows
 }
 
-// nextBallotRows returns the seats and candidates of the ballot that follows the count last, for the notice with the code what.
+// nextBallotRows returns a notice's rows with the next ballot's seats and candidates. what is the notice's code, last the latest count.
 func (f Form) nextBallotRows(what string, last *tally) blocks.Body {
 	if what != NoticeAgain && last.nextBallotHasAllCandidates() {
 		return f.candidateList()
@@ -154,7 +154,7 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 	return blocks.Join(blocks.Text(scope), f.nextBallotRows(NoticeNewDay, last))
 }
 
-// newlyBarred returns a notice's list of the barred people who won in the count last, or of all barred people if none of them did.
+// barredWinnersBody lists, for a notice, the winners of the latest count who are in f.Barred; if there are none, it lists all of f.Barred.
 func (f Form) newlyBarred(last *tally) blocks.Body {
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.winners(), name) })
 	if len(names) == 0 {

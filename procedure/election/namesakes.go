@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// noteNamesakes records the nominees and the staff whose name is on the roll more than once.
+// noteNamesakes adds to the stored field "namesakes" the nominees and staff who gave a roll number and share their name with a voter.
 func (k *checker) noteNamesakes(roll electing.RollIndex) {
 	all := k.form.Namesakes
 	for _, p := range k.form.People {

@@ -38,8 +38,8 @@ func (k *checker) restoreReserveOrWriteIn(h *history, name string) {
 	k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
 }
 
-// correctDeaths lets a repeated election nominate people whose death the void election recorded by mistake. It removes those
-// whom the form reinstates from k.form.Deceased and k.form.Reinstated.
+// correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from k.form.Deceased and
+// k.form.Reinstated. It blocks such a person who is not in k.form.People and, at Nomination, a reinstated name with no such death.
 func (k *checker) correctDeaths(h *history) {
 	k.derive("reinstated", nil)
 	others := except(k.form.Reinstated, h.diedBefore)

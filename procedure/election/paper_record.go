@@ -70,7 +70,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	return r, nil
 }
 
-// comingBallot returns the day of the next ballot, or what that ballot still waits for. It is zero if no further ballot is due.
+// comingBallot returns the next ballot's day, or what that ballot still waits for. It returns zero if no further ballot is due.
 func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming {
 	waits := func(what string) electing.Coming { return electing.Coming{Fact: electing.Fact{WaitsFor: what}} }
 	called := s.SinceCount().LastExit(procedure.Submit, Final.Name, Arrange.Name, NewDay.Name)

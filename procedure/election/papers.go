@@ -32,7 +32,7 @@ func (f Facts) issuer(by string) string {
 	}[by]
 }
 
-// objectionDeadline returns the last day for objections to a notice, or "" if it invites none.
+// objectionDeadline returns the last day for objections to the notice with the code what, or "" if that notice invites none.
 func (f Facts) objectionDeadline(what string) string {
 	if what == NoticeRoll {
 		return f.Days["objection"].String()

@@ -35,7 +35,7 @@ func (f Form) Parties() []procedure.Party {
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Normalize adds roll numbers to namesakes' names, adds Died to Withdrawn, and removes both from People; entered keeps the old list.
+// Normalize saves f.People in f.entered, adds roll numbers to namesakes, adds the dead to f.Withdrawn, and drops f.Withdrawn from f.People.
 func (f *Form) Normalize() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
@@ -53,12 +53,12 @@ func (f *Form) Normalize() {
 // typedName returns the name as it was entered, without the number that tells namesakes apart.
 func (p Person) typedName() string { return cmp.Or(p.Typed, p.Name) }
 
-// isAmong reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
+// isAmong reports whether names contains p's name, either as it is on the ballot or followed by p's roll number.
 func (p Person) isAmong(names []string) bool {
 	return hasName(names, p.Name) || hasName(names, p.numberedName())
 }
 
-// matches reports whether a name, with or without a number on the roll, means the person.
+// matches reports whether name is p's name. If both no and p.No are set, these roll numbers must be equal too.
 func (p Person) matches(name, no string) bool {
 	if p.No != "" && no != "" {
 		return electing.RollNumber(p.No) == electing.RollNumber(no) && identity.BareName(p.typedName()) == identity.BareName(name)
@@ -66,6 +66,7 @@ func (p Person) matches(name, no string) bool {
 	return identity.SameName(p.typedName(), name) || identity.SameName(p.Name, name)
 }
 
+// indexOfPerson returns the index of the first person with p's name, and with p's roll number if both have one, or -1.
 func indexOfPerson(people []Person, p Person) int {
 	return slices.IndexFunc(people, func(o Person) bool { return o.matches(p.typedName(), p.No) })
 }
@@ -75,7 +76,7 @@ func (f Form) isNominee(name, no string) bool {
 	return slices.ContainsFunc(f.People, func(p Person) bool { return p.matches(name, no) })
 }
 
-// relativeOf returns the name of a nominee's close relative among the nominees or sitting members, or "".
+// declaredRelativeOf returns the name of the close relative whom p has declared, if that person is a nominee or sitting member, or "".
 func (f Form) relativeOf(p Person) string {
 	for _, o := range f.People {
 		if o.Name != p.Name && o.isAmong([]string{p.Relative}) {
@@ -110,6 +111,7 @@ func voterKey(name, no string) string {
 	return identity.FoldName(name)
 }
 
+// hasName reports whether names contains name, compared by identity.SameName.
 func hasName(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
 }

@@ -36,9 +36,8 @@ type (
 	Plan = procedure.DayPlan
 )
 
-// MakePlan computes an election's schedule backward from its day, with the figures of an election rule pack; a running case passes
-// its own with Pack.WithValues. It returns an error for an invalid day, a chosen day for a step whose day is computed, and a
-// missing figure.
+// MakePlan computes an election's schedule from its day, with the figures of pack (for a running case, use Pack.WithValues).
+// It returns an error for an invalid day, for a chosen day of an unknown or computed step, and for a missing figure.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")

@@ -33,6 +33,7 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 	return int(f.Value), procedure.BasisOf(f.Source)
 }
 
+// step returns the step with a key, for changing it in place. An unknown key returns the first step.
 func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }
 
 // rollElectionDay returns the election day for which the roll was or will be published.
@@ -51,8 +52,8 @@ func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 	return d
 }
 
-// planBackward plans step i, which is not after the election, on the earliest of its counted day, its legal limit and the last day
-// that its next step allows. An office's step moves back to a working day. It warns if the next step forces an earlier day.
+// planBackward gives step i, on or before election day, the earliest of countBack's day, its legal limit and latestBeforeNext's day,
+// unless the draft chose a day. A step with stepRule.act moves back to a working day. It warns if the next step forces an earlier day.
 func (k *planner) planBackward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	counted := k.countBack(i)
@@ -73,7 +74,7 @@ func (k *planner) planBackward(i int) {
 	k.assignDay(i, day)
 }
 
-// countBack sets Counted and Basis of step i and returns Counted: the day that the step's figure gives, ignoring days off.
+// countBack counts step i's figure back in calendar days and returns the resulting day. It also sets the step's Counted and Basis.
 func (k *planner) countBack(i int) calendar.Date {
 	r, s := k.rows[i], &k.steps[i]
 	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
@@ -118,7 +119,7 @@ func (k *planner) latestBeforeNext(r stepRule) calendar.Date {
 	return k.step(r.next).Day.AddDays(-1)
 }
 
-// planForward plans step i on the last day of the period that runs from its rule's step "after", unless the draft chose a day.
+// planForward gives step i the last day of the period that begins with the step stepRule.after, unless the draft chose a day.
 func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)

@@ -137,7 +137,7 @@ func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	k.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
-// collectPreVotes returns the wanted rows with the form's votes filled in. It blocks missing, unknown and repeated names.
+// collectPreVotes returns a copy of wanted, one row per nominee, with the form's votes. It blocks missing, unknown and repeated names.
 func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
 	for _, v := range k.form.PreVotes {
@@ -183,7 +183,7 @@ func (k *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	}
 }
 
-// checkPreMarks blocks pre-selection votes for one office that the returned ballot papers cannot hold.
+// checkPreMarks blocks pre-selection votes for c's office that are negative, or more than the returned ballot papers or the voters allow.
 func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	marks, returned := int64(0), k.form.PreReturned
 	for _, v := range rows {
@@ -201,7 +201,7 @@ func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	}
 }
 
-// checkPreTies reports whether ranked decides who gets the places. It blocks an open tie, and tie-break votes for the untied.
+// checkPreTies blocks a tie for the last place, and tie-break votes of anybody not tied there. It returns true if it blocks nothing.
 func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
@@ -226,7 +226,7 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	return false
 }
 
-// checkRevotes blocks a tie-break with more votes than voters times open places, and then returns false. It warns of too few votes.
+// checkRevotes returns false and blocks if a tie-break has more votes than voters times open places. It warns of votes below the quorum.
 func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64

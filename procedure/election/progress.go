@@ -27,6 +27,7 @@ func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool
 	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
 }
 
+// plan computes the schedule, as of today, for an election on day. The days that p has recorded stay fixed.
 func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	p.draft.Day, p.draft.Today = day, today
 	return MakePlan(p.cal, p.draft, p.pack)
@@ -69,8 +70,8 @@ func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	return nil
 }
 
-// recordRollPublication records that the roll for the election day day was published on the date on. The first publication also
-// fixes the nomination period, anew if the announced one began earlier.
+// recordRollPublication records that the roll for an election on day was published on the date on. The first publication also stores
+// the nomination period's days; if the announced period began before on, it is planned again and p.shifted is set.
 func (p *progress) recordRollPublication(on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	p.draft.RollFor = day
@@ -87,8 +88,7 @@ func (p *progress) recordRollPublication(on, day calendar.Date) error {
 	return p.fixWindows(on, day, nominations)
 }
 
-// fixWindows pins the first and last days of the windows in p.draft.Chosen, as they are planned on the date on for the election
-// day day.
+// fixWindows plans, as of the date on, an election on day, and stores each window's first and last day in p.draft.Chosen.
 func (p *progress) fixWindows(on, day calendar.Date, windows ...window) error {
 	if day.IsZero() {
 		return nil
@@ -158,7 +158,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// isRepeatedStepDone reports whether a step that must be repeated when the election day moves is done. It returns nil for any
+// isRepeatedStepDone reports whether a step that a moved election day makes necessary again is done. It returns nil for any
 // other step. heard is true if the objections to the latest roll are answered.
 func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]

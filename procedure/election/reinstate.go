@@ -9,7 +9,8 @@ import (
 // A withdrawal or a death that LateLeave has recorded by mistake is taken back with the same amendment. That is possible while the
 // person is on the latest ballot: counting it again then gives the true result.
 
-// reinstate removes the people whom the form reinstates from the lists of the withdrawn, dead and retired.
+// reinstate removes the people in k.form.Reinstated from the lists of the dead and the retired and, if they are on the ballot, of the
+// withdrawn. If one of them is in neither h.reinstatable nor h.struck, it blocks the form and reinstates nobody.
 func (k *checker) reinstate(h *history) {
 	k.derive("reinstated", nil)
 	back := k.form.Reinstated

@@ -68,7 +68,7 @@ func (g Repeating) newRepeat(f Form) Repeat {
 	return r
 }
 
-// keepsStep reports whether a step of the void election remains valid, and so is not taken again. r may be nil.
+// keepsStep reports whether a step of the void election remains valid, and so is not taken again. It returns false if r is nil.
 func (r *Repeat) keepsStep(step string) bool {
 	if r == nil {
 		return false
@@ -100,8 +100,8 @@ func (h *history) isInherited(step string) bool {
 	return h.repeat.keepsStep(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
 
-// inherit adds to a repeated election's history the void election's deaths, lost seats, roll and vetted nominees. It does nothing
-// for other elections.
+// inherit adds the void election's deaths and unseated winners to a repeated election's history, and its roll and vetted nominees if
+// those steps remain valid. It does nothing for other elections.
 func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
@@ -144,7 +144,7 @@ func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	return cmp.Or(imported, h.Asked.Voters), err
 }
 
-// eligiblePeople returns people without those who left or were barred in void, sit on the committee, or seek an office not in f.
+// eligiblePeople copies people, omitting leavers and barred people of the void election, sitting members, and offices with no seat in f.
 func (f Form) eligiblePeople(void Held, people []Person) []Person {
 	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred)
 	for _, m := range f.Sitting {
@@ -162,8 +162,8 @@ func (f *Form) inheritVettingFailures(void Held) {
 	f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit
 }
 
-// CopyFromVoidElection copies the void election's mode, number of voters, failed vettings, eligible candidates and polling
-// arrangements into f, and its pre-selection votes unless people are nominated again. f's seats must be set.
+// CopyFromVoidElection copies the void election's mode, voter count, failed vettings, polling arrangements and eligible candidates into f,
+// without winners whom the ruling unseats by name. It copies pre-selection votes only if just the vote is repeated. f's seats must be set.
 func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
@@ -185,8 +185,7 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	return nil
 }
 
-// Inherit returns the form of a repeated election with the values that stay valid copied from the void election. It returns any
-// other form unchanged.
+// Inherit returns a repeated election's form with the still valid values of the void election copied in, and any other form unchanged.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Repeats == "" {

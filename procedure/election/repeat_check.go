@@ -33,8 +33,8 @@ func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	return check, err
 }
 
-// CheckRepeat validates the filing of a repeated election: its ruling, that no other election is open, and that its day leaves
-// every legal period. It claims the community's committee.
+// CheckRepeat validates the filing of a repeated election: its ruling, that no other election is open, and that its day is neither too
+// soon for a legal period nor too late. It calls ClaimCommittee.
 func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
@@ -69,8 +69,7 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 	return k.Findings, err
 }
 
-// checkRepeatedOnce claims the community's committee, and blocks the filing if the ruling already has a repeated election or
-// another election of the same kind is open.
+// checkRepeatedOnce calls ClaimCommittee, and blocks the filing if the ruling has a repeat already or an election of its kind is open.
 func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
 	kind := Kind
 	if g.Partial() {

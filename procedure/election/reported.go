@@ -16,7 +16,8 @@ type Met struct {
 	rules.Meeting
 }
 
-// checkMeeting blocks impossible meeting records, and a last meeting for the stage that lacked a quorum or rejected the method.
+// checkMeeting blocks meetings with impossible days or numbers. It also blocks the last meeting recorded for the stage about, if that
+// meeting lacked a quorum or, at Method, did not adopt the method.
 func (k *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
@@ -50,8 +51,8 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 	return all, err
 }
 
-// reportFigures returns an election's statistics. done has the end day of each stage; the figures of other stages are "", not zero.
-// voters is the size of the imported roll, or 0 to use the form's number.
+// reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage that has not ended
+// are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {

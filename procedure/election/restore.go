@@ -99,7 +99,7 @@ func (f Form) restoredAndLeftRows(c candidateChanges) blocks.Body {
 		blocks.NamesRow("此前登记退出或者去世有误，现予撤销", c.restoredOffList))
 }
 
-// notStanding returns those of some names that are not on the list of candidates.
+// notStanding returns the names that match nobody in f.People.
 func (f Form) notStanding(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		return slices.ContainsFunc(f.People, func(p Person) bool { return p.isAmong([]string{name}) })

@@ -34,6 +34,7 @@ func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 }
 
 // checkRemainingSteps replans the election as if the stage were answered today, and adds the findings about the steps that remain.
+// It does nothing without an election day, or at Proxies with an empty list.
 func (k *checker) checkRemainingSteps(h *history) error {
 	stage := k.stage
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
@@ -67,8 +68,8 @@ func (k *checker) warnIfNominationsOpen(h *history) {
 	}
 }
 
-// Replan returns facts with the days and flags that hold once the stage is answered now, computed from the case's events. For the
-// filing of a repeated election it adds what is inherited.
+// Replan updates facts as if who.Stage were answered now: timetable, shortage of candidates, roll size, unlisted nominees and notices
+// to republish. For a new filing it returns facts unchanged, except that a repeated election gets Facts.Repeat and its timetable.
 func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
 	if who.Case == "" && f.Repeats != "" {
 		return f.planRepeat(ctx, r, who, calendar.DateOf(now), facts)

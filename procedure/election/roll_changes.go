@@ -11,7 +11,7 @@ import (
 // isRollResized reports whether f's number of voters differs from the one last published. It is false if none was published.
 func (h *history) isRollResized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
-// checkRollSize checks a change of the number of voters, the base of the quorum. imported is 0 if no roll was imported.
+// checkRollSize warns of a voter count changed since publication; it blocks one that differs from imported, the roll's size (0: no roll).
 func (k *checker) checkRollSize(h *history, imported int64) {
 	switch f := k.form; {
 	case !h.isRollResized(f), imported > 0 && f.Voters == imported:
@@ -35,8 +35,8 @@ func (f Form) resizeReason(s State) string {
 	return strings.TrimSpace(f.RollNote)
 }
 
-// reportStruckNominees adds a finding for each nominee who was struck off the roll, and returns the other mentions. Where all voters vote,
-// such a person is no longer a voter and cannot be on a published list of candidates.
+// reportStruckNominees adds a finding for each nominee struck off the roll, deletes those from mentions in place, and returns the rest.
+// Where all voters vote, the finding blocks a list of candidates, because such a person is no longer a voter; otherwise it warns.
 func (k *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {

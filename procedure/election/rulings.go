@@ -23,7 +23,7 @@ const VoidState = procedure.Rejected
 // LateFigure is the flag that forbids an election day after the end of the term unless the 换届 was postponed.
 const LateFigure = "late_election"
 
-// RulingsIn returns the complaints, annulments and postponements that concern a community.
+// RulingsIn returns the pending or decided complaints, annulments and postponements that concern a community.
 func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (electing.Rulings, error) {
 	filed, err := cases.Mentioning(ctx, community, electing.RulingKinds()...)
 	if err != nil {
@@ -47,7 +47,7 @@ func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (el
 	return all.In(community), nil
 }
 
-// RulingsOn returns the complaints and annulments about an election or a by-election.
+// RulingsOn returns the pending or decided complaints and annulments about the election or by-election with this case number.
 func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (electing.Rulings, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil {
@@ -86,8 +86,8 @@ func (s State) describeDecisiveBoxes() (said []string) {
 	return said
 }
 
-// listRefusedReviewAnswers returns the answers that the Review stage refuses now: a recount unless a complaint has ordered one,
-// and the filing while an ordered recount is outstanding.
+// listRefusedReviewAnswers returns the answers that the Review stage refuses now, with the reasons. Agree is refused while an ordered
+// recount is outstanding. Recount is refused if no ordered recount is outstanding, or if a ruling has voided part of the result.
 func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
@@ -149,7 +149,7 @@ func (k *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history)
 }
 
 // checkWithinTerm blocks moving the election day later, past the end of the sitting committee's term: only the district government
-// postpones a 换届 (四川 art. 6). It only warns where the local law is not known to say so.
+// postpones a 换届 (四川 art. 6). It only warns unless LateFigure is 1. It skips by-elections and repeated elections.
 func (k *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
 	if k.form.Partial || k.form.Repeats != "" {
 		return nil

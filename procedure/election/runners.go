@@ -27,7 +27,8 @@ func (c *tally) listRunnersUp(left []string) (all []Runner) {
 	return all
 }
 
-// applyDeclines proposes the candidates of a second ballot, and withdraws those who do not want to stand (art. 19, 四川 art. 35).
+// applyDeclines proposes a second ballot's runners-up as "runners", and withdraws those who decline (art. 19, 四川 art. 35). It blocks
+// a name that is no runner-up, and warns of staff among the candidates and of too few candidates.
 func (k *checker) applyDeclines(h *history) {
 	k.derive("runners", nil)
 	if h.last == nil {
@@ -78,7 +79,7 @@ func (h *history) isShortAfter(f Form) bool {
 	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
 }
 
-// addSelectionFacts sets the facts that say whether an answer has left too few candidates or voided a winner.
+// addSelectionFacts returns facts with Lacking or Short set if the answer leaves too few candidates, and Voided if it bars a write-in.
 func (h *history) addSelectionFacts(f Form, stage string, facts Facts) Facts {
 	switch stage {
 	case Vetting.Name, Revetting.Name:

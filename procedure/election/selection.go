@@ -25,7 +25,7 @@ type Selection struct {
 	Ranking []PreVotes `json:"ranking,omitempty"` // the votes of each office's latest pre-selection, most first
 	// PreVoters is how many could take part in the latest pre-selection.
 	PreVoters int64    `json:"pre_voters,omitempty"`
-	Retired   []string `json:"retired,omitempty"` // who left on a polling day or later
+	Retired   []string `json:"retired,omitempty"` // the people who withdrew or died on a polling day or later
 	// Namesakes are the nominees and the staff who share their name with another voter, each with the number on the roll.
 	Namesakes []string `json:"namesakes,omitempty"`
 

@@ -145,7 +145,7 @@ type Hung struct {
 	Added bool // elections that began before there was this notice have none
 }
 
-// NoticesAfter returns the notices that an answer to a stage publishes, in their order.
+// NoticesAfter returns the notices that an answer to a stage publishes, in order; none if a further nomination must come first.
 func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
@@ -205,8 +205,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	return all, nil
 }
 
-// ReadNumbers parses a local numbering of notices, such as "result=17,leaders=17-1,void=", where an empty number means none. It
-// refuses an unknown notice.
+// ReadNumbers parses local notice numbers, such as "result=17,leaders=17-1,void=" (empty: no number). It refuses an unknown notice.
 func ReadNumbers(text string) (map[string]string, error) {
 	numbers := map[string]string{}
 	for part := range strings.SplitSeq(text, ",") {

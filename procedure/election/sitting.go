@@ -6,7 +6,7 @@ import (
 	"gongzhi/rules"
 )
 
-// needsWoman reports whether a by-election must elect a woman: it fills an ordinary seat, and no sitting member is one (art. 8).
+// needsWoman reports whether a by-election must elect a woman: it fills an ordinary seat, and no sitting member is a woman (art. 8).
 func (f Form) needsWoman() bool {
 	return f.Partial && f.Members > 0 && !slices.ContainsFunc(f.Sitting, func(m Member) bool { return m.Sex == female })
 }

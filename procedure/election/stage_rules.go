@@ -85,7 +85,7 @@ var rulesByStage = map[string]stageRules{
 	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyStep{(*checker).checkSupervisorsIndependent}},
 }
 
-// run applies the stage's rules to k.form in order, with the checks of roll and days. It stops early on deriveOnly or k.unsettled.
+// run applies the stage's rules to k.form, and checks it against the roll and the plan. If s.deriveOnly or k.unsettled, it only derives.
 func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) error {
 	if s.load != nil {
 		if err := s.load(k, ctx, r, h); err != nil {

@@ -21,7 +21,7 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	RecusalRule: candidatesRecuse,
 	Options:     singleSubmitOption("公布候选人变动")}
 
-// checkRemainingCandidates requires a leaver or a reinstatement, and checks the contests, allowing too few candidates.
+// checkRemainingCandidates blocks a form in which nobody leaves or is reinstated, and runs checkContests, allowing too few candidates.
 func (k *checker) checkRemainingCandidates() {
 	k.checkNames("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
 	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
@@ -85,7 +85,7 @@ func (k *checker) checkWithdrawals(h *history) {
 	}
 }
 
-// checkSuccessor checks a person who replaces a candidate. free is whether a withdrawal has left a place.
+// checkSuccessor blocks p as a replacement unless p is vetted for the office, has not left, and a withdrawal has left a place (free).
 func (k *checker) checkSuccessor(h *history, p Person, free bool) {
 	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
@@ -110,8 +110,8 @@ func (f Form) isOnNextBallot(last *tally, p Person) bool {
 	return last.nextBallotHasAllCandidates() || slices.ContainsFunc(last.nextContests(f), func(c rules.Contest) bool { return p.isAmong(c.Candidates) })
 }
 
-// checkShortage blocks a list with too few candidates for an office while a reserve could be promoted. Otherwise it warns that a
-// further nomination follows (四川 art. 23).
+// checkShortage blocks a list with too few candidates for an office while a reserve could be promoted. Without a reserve, or after a
+// valid ballot, it only warns that a further nomination follows (四川 art. 23).
 func (k *checker) checkShortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it

@@ -152,7 +152,7 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.recorded = form
 }
 
-// applyEntry records that a ballot is open when the case enters the Count stage.
+// applyEntry marks a ballot as open when the case enters the Count stage. If that ballot is a further one, it clears s.reinstatable.
 func (s *State) applyEntry(stage string) {
 	if stage != Count.Name {
 		return
@@ -188,7 +188,7 @@ func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 	s.steps = append(s.steps, takenStep{left.Stage, on, s.recorded.Day})
 }
 
-// noteNominees sets s.unreviewed, the list that the street is about to vet, to people. Only new nominees get at as their time.
+// noteNominees stores people in s.unreviewed, the list that the street is about to vet. New nominees get the nomination time at.
 func (s *State) noteNominees(people []Person, at time.Time) {
 	earlier := slices.Concat(s.nominated, s.unreviewed)
 	s.unreviewed = nil

@@ -25,8 +25,7 @@ func (s *State) applyLeavers(stage string, form Form) {
 	s.changes.applyForm(stage, form, except(offList, s.offList), except(struck, s.struck))
 }
 
-// updateOffBallotLeavers updates s.struck and s.offList: it adds the people who leave without being on the ballot, and removes
-// those whose withdrawal or death the answer cancels.
+// updateOffBallotLeavers adds those who leave while not on the ballot to s.struck and s.offList, and removes those who are restored.
 func (s *State) updateOffBallotLeavers(stage string, form Form) {
 	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
 	if stage != Final.Name && !canRestoreAt(stage) {

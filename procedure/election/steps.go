@@ -43,7 +43,7 @@ type stepRule struct {
 	basis string
 }
 
-// isChoosable reports whether users may choose the step's day. The vote and the ends of legal periods are computed.
+// isChoosable reports whether users may choose the step's day: any but the vote and the last days for roll objections and their decision.
 func (r stepRule) isChoosable() bool {
 	return r.key != Vote && r.key != "objection" && r.key != "decision"
 }

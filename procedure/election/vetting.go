@@ -62,7 +62,7 @@ var negativeList = []struct{ key, text, article string }{
 	{"local", "本区文件规定的其他情形", ""},
 }
 
-// applicableGrounds returns the source of each ground that applies in this election, and the list as one sentence.
+// applicableGrounds returns the legal source, by key, of each ground on which a nominee fails here, and a sentence that lists them.
 func (k *checker) applicableGrounds() (sources map[string]string, sentence string) {
 	sources = map[string]string{}
 	var said []string
@@ -80,8 +80,8 @@ func (k *checker) applicableGrounds() (sources map[string]string, sentence strin
 	return sources, strings.Join(said, "；")
 }
 
-// findVettingFailure returns a person's latest recorded vetting ground, and whether it is a failure. A name without a roll number
-// matches any namesake.
+// findVettingFailure returns the latest entry of f.Grounds for a name, and true only if that entry is a failure. A name without a
+// roll number matches any namesake.
 func (f Form) findVettingFailure(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
@@ -96,8 +96,8 @@ func (f Form) findVettingFailure(name string) (Ground, bool) {
 // numberedName returns a person's name with the roll number, if the form has one.
 func (p Person) numberedName() string { return electing.WithRollNumber(p.typedName(), p.No) }
 
-// recordVetting checks the form's decisions on pending, stores them in "checks", "grounds" and "unfit", and returns who fails.
-// If the form has no new decisions, everybody passes who has not failed before.
+// recordVetting checks the form's decisions on the people in pending, stores them in "checks", "grounds" and "unfit", and returns those
+// who fail. If the form has no new decisions, everybody passes, except that a person who has failed before blocks the form.
 func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) {
 	sources, list := k.applicableGrounds()
 	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)

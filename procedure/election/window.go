@@ -22,8 +22,8 @@ func isWindowBound(key string) bool {
 	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
 }
 
-// delayWindow makes a window begin no earlier than its notice, and the steps after it wait for its end. A window that begins late keeps its
-// length as far as the legal limit of those steps allows.
+// delayWindow moves the period w so that it begins no earlier than today or its notice, and moves the steps w.then after its end. A moved
+// period keeps its length as far as the legal limit of those steps allows. A chosen first day is not moved.
 func (k *planner) delayWindow(w window) {
 	if _, planned := k.at[w.from]; !planned {
 		return

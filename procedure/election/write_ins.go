@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// resolveWriteIns maps each write-in that identifies one roll line to that person's canonical name: the name on the ballot for a
-// candidate, and otherwise the name on the roll, with the number if there are namesakes.
+// resolveWriteIns maps each write-in whose bracketed remark identifies one roll line to the name on the ballot or, for a non-candidate,
+// on the roll, with the number if there are namesakes. It omits other names. Without a roll it uses the form's roll numbers.
 func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
 	f, err := i.parse(raw)
 	if err != nil {

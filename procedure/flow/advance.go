@@ -84,21 +84,21 @@ func indexOnPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// isRefusal reports whether the line at index at, or the first after any documents, always ends the case in a state other than Completed.
+// isRefusal reports whether list[at], skipping lines that issue documents, unconditionally ends the case in a state other than Completed.
 func isRefusal(list []Line, at int) bool {
 	at = skipDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// canSkip reports whether a direct return (直达) may skip the visits in skipped: they begin at onward, the next line on the normal
-// route, and their inputs are unchanged. If the answer came with a form (filled), none of them may ask for fields.
+// canSkip reports whether a direct return (直达) may skip the visits in skipped. The first must be at onward, the index of the normal
+// route's next line, and no visit's inputs may have changed. If the answer came with a form (filled), no visit may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
 		return d.hasChangedInputs(v, values) || filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 })
 	})
 }
 
-// hasChangedInputs reports whether an input of a visit has changed. A stage's field that was dropped since does not count.
+// hasChangedInputs reports whether values differ from the inputs of the visit v. A stage's field that is empty now counts as unchanged.
 func (d *Definition) hasChangedInputs(v Visit, values Values) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
@@ -146,9 +146,9 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (input
 	return inputs
 }
 
-// dependencies returns the names that decide whether a line is carried out, by whom, and with which answers and fields; also the
-// sums that it approves, the values that its notice, linked case or call uses, and the end of its wait. Lines in a repetition are
-// left out: each period evaluates them anew, and a past period cannot be repeated.
+// dependencies returns the names of the values that decide whether l runs, who acts, and which answers and fields it has. It adds the
+// amounts that l approves, the values in its notice, document, linked case, call or wait, and the dependencies of its nested lines.
+// It leaves out the lines of a periodic repetition: each period evaluates them anew, and a past period cannot be repeated.
 func (d *Definition) dependencies(l Line) (names []string) {
 	tests := slices.Clone(l.When)
 	switch {
@@ -207,8 +207,7 @@ func (d *Definition) approvedAmounts(l Line) (names []string) {
 	return names
 }
 
-// fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which never reach the
-// workflow.
+// fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which the workflow never sees.
 func (d *Definition) fieldsPassedToChild(l Line) []string {
 	if l.Open == nil {
 		return nil

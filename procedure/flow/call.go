@@ -51,7 +51,7 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 	return s
 }
 
-// checkCall adds flaws for a `call` line that lacks a title, a system or a post, or names fields that cannot be sent.
+// checkCall adds flaws if a `call` line lacks a title, system or post, lies in a per-unit list, or names fields that cannot be sent.
 func (c *checker) checkCall(call Call, in listContext) {
 	c.requireText(call.Title, "这一步的名称", 20)
 	c.checkConnectionName(call.Connection)
@@ -130,7 +130,7 @@ func (d *Definition) usesExternalSystems() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Call != nil || l.connectionName() != "" })
 }
 
-// CheckConnections returns a flaw for each line whose system the district lacks, or has not set up for that use.
+// CheckConnections returns a flaw for each line whose external system is not in registered, is disabled, or is not set up for that use.
 func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 	c := &checker{d: d}
 	for _, l := range d.Lines() {

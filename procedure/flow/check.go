@@ -53,8 +53,8 @@ type checker struct {
 	d        *Definition
 	flaws    []Flaw
 	warnings []Flaw
-	at       Flaw // the location being checked; its Message describes the location
-	names    []string
+	at       Flaw     // the location being checked; its Message describes the location
+	names    []string // the names that checkName has seen
 }
 
 func (c *checker) addFlaw(code, format string, args ...any) {
@@ -85,7 +85,7 @@ var (
 	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
 )
 
-// isReservedName reports whether this package or the workflows already use a name. In a browser every form has a «constructor».
+// isReservedName reports whether this package, the workflows or JavaScript objects («constructor») already use the name.
 func isReservedName(name string) bool {
 	return isBuiltInPlace(name) || procedure.IsReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
@@ -111,7 +111,7 @@ func (c *checker) requireText(text, what string, most int) {
 	c.checkLength(text, what, most)
 }
 
-// checkLength adds a flaw, which calls the text what, if it exceeds most characters or has control characters. most ≥ 500 allows newlines.
+// checkLength adds a flaw if text has over most characters, or control characters (newlines pass if most ≥ 500). what names the text.
 func (c *checker) checkLength(text, what string, most int) {
 	switch {
 	case utf8.RuneCountInString(text) > most:
@@ -278,7 +278,8 @@ func (c *checker) checkPlacedWho(w Who) {
 	c.checkWho(w, listContext{})
 }
 
-// checkWho adds a flaw if the assignee w has an invalid role or named holders, or a post of another level than the units in which it is sought.
+// checkWho adds a flaw if the assignee w has an invalid role, names units or a person wrongly, or has a role that cannot exist in the
+// units that w.At selects. If an answer assigns the case to w (派单), the role is left to checkNaming.
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
 	if c.d.findNaming(w.At) != nil {
@@ -310,7 +311,7 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 }
 
-// CheckVacancies returns a flaw for each line whose post is vacant, and one if all starting posts are. held reports a post that has a holder.
+// CheckVacancies returns a flaw for each line whose post is vacant, and one if nobody can file. held reports whether a role has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c := &checker{d: d}
 	if !slices.ContainsFunc(d.Starts, held) {

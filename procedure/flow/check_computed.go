@@ -11,7 +11,7 @@ import (
 // maxBands is how many bands a field may have.
 const maxBands = 12
 
-// checkComputed checks how a field is computed. Its sources must stand earlier in the form, so there is no cycle.
+// checkComputed checks a computed field's sources, types, settings, bands and privacy. Sources must precede it, which excludes cycles.
 func (c *checker) checkComputed(f Field) {
 	how := f.Computed
 	if how == nil {

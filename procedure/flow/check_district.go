@@ -74,7 +74,7 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 	}
 }
 
-// checkQuorumIn checks that the district has enough holders today to reach a stage's quorum.
+// checkQuorumIn adds a flaw if a stage's post has too few holders today for its quorum, or a warning if only some units have too few.
 func (c *checker) checkQuorumIn(district District, s *Stage) {
 	seat := c.d.Seat(s.Who)
 	if !seat.CanGrow() {

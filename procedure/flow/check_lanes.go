@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// fieldsRead returns the names whose values a line uses in any way, including the fields that decide or limit its own fields.
+// fieldsRead returns the names whose values l uses in any way, including the fields on which l's own fields depend. Some may be "".
 func (d *Definition) fieldsRead(l Line) []string {
 	names := d.namesRead(l)
 	switch {
@@ -108,9 +108,9 @@ func (s state) withoutFields(fields Values) state {
 	return s
 }
 
-// joinLanes returns the trails that continue after the nested lists of a line, each with its result: one for each distinguishable
-// total of the lists' fields. The explorer follows one unit, and the others may have entered anything, so a total is any number up
-// to its limit, unless nothing was entered. With too many totals it returns nil and uses up the budget of states.
+// joinLanes returns variants of inner, a trail through the nested lists of l, each with its result: one for each distinguishable total
+// of the lists' fields. before is the state ahead of l. Only one unit is explored, so a total may be any number up to its limit, or 0
+// if nothing was entered. With too many totals it returns nil and uses up the budget of states.
 func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, results []Result) {
 	r := Result{Go: inner.Out, Learnt: inner.Known}
 	if l.Each != nil && inner.Out == "" { // every unit has answers of its own
@@ -158,8 +158,7 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 	return all, results
 }
 
-// sampleTotals returns one total of the field f for each possible outcome of the conditions on it outside the line l. If nothing
-// was entered, the only total is 0.
+// sampleTotals returns one total of the field f for each outcome of the conditions on f outside the line l; only 0 if entered is false.
 func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}

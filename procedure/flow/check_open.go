@@ -105,8 +105,8 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	return c.flaws, c.warnings
 }
 
-// checkCopiedField checks that the child's field, theirs, accepts every value of the parent's field, ours. byPost says that a post
-// files the child, and so can shorten a text.
+// checkCopiedField adds a flaw if the child's field, theirs, differs in type or choices from the parent's field, ours. It warns if theirs
+// has a lower limit, except for a text if byPost is true: an official then files the child case, and can shorten the text.
 func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
 	fits, limit := false, theirs.MaxLength
@@ -186,7 +186,7 @@ func (f childField) accepts(value any) bool {
 
 func formatAsJSON(value any) string { return string(mustMarshal(value)) }
 
-// canBeEmptyAt reports whether some path reaches a line while a field is empty. An unticked checkbox is not empty.
+// canBeEmptyAt explores the whole definition and reports whether a path reaches line while field is empty. A checkbox is never empty.
 func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false

@@ -105,8 +105,7 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 	}
 }
 
-// checkLanesIndependent checks that no lane reads or writes what another writes. Their order is unknown, and the explorer checks
-// them one by one.
+// checkLanesIndependent checks that no lane reads or writes what another writes: their order is unknown, and each is explored alone.
 func (c *checker) checkLanesIndependent(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
@@ -278,7 +277,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	}
 }
 
-// checkNaming checks the role, levels and name with which an answer assigns the case (派单).
+// checkNaming checks how an answer assigns the case (派单): the assignee's role, the allowed levels, the number of people and the name n.As.
 func (c *checker) checkNaming(n Naming) {
 	c.checkRole(n.Role)
 	c.checkChosenPeople(n)
@@ -290,7 +289,8 @@ func (c *checker) checkNaming(n Naming) {
 	}
 }
 
-// checkSigning checks a stage that several holders answer. It has one result, so only a refusal may lead to another line.
+// checkSigning checks a stage's signing mode. If several holders answer, the stage still has one result, so its answers must lead to the
+// same line and may not assign the case, make a detour or operate a clock. The answer Object is exempt, except in the mode Collect.
 func (c *checker) checkSigning(s *Stage) {
 	switch s.Sign {
 	case procedure.Single, procedure.Any:

@@ -54,6 +54,7 @@ func (c *checker) checkChosenPeople(n Naming) {
 	}
 }
 
+// checkQuorum checks that s has a quorum exactly if it is signed ByQuorum, and then a reachable one and two answers, one of them Object.
 func (c *checker) checkQuorum(s *Stage) {
 	q, most := s.Quorum, c.d.maxSeats(s.Who)
 	switch {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Cleanup returns what to undo when a case ends after writing these register entries: each row whose last entry has an Otherwise
-// state is set to that state.
+// Cleanup returns the register rows to write if a case ends unfinished after the entries in entered. Each row whose last entry has an
+// Otherwise state is returned with that state and only its name column.
 func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	for i, e := range entered {
 		overwritten := slices.ContainsFunc(entered[i+1:], func(later Entry) bool {

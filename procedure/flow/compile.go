@@ -101,8 +101,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	return out
 }
 
-// compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next reports that
-// the answer always leads directly to a stage of the same list; only then can it be taken back until that stage answers.
+// compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next is true if the
+// answer always leads directly to a stage of the same list that a person answers. Only such an answer can be taken back.
 func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
@@ -153,7 +153,7 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 	return o, next
 }
 
-// Seat converts a Who into a procedure.Seat. For a holder named by an answer it uses the post of the first such answer.
+// Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the first of them names.
 func (d *Definition) Seat(w Who) procedure.Seat {
 	if isBuiltInPlace(w.At) {
 		return w.placedSeat()
@@ -182,7 +182,7 @@ func (d *Definition) findNaming(as string) *Naming {
 	return nil
 }
 
-// mayAskSeveral reports whether more than one unit or person may be asked in a seat.
+// mayAskSeveral reports whether the assignee w can stand for more than one unit or person.
 func (d *Definition) mayAskSeveral(w Who) bool {
 	if w.Everyone || d.ChoosesPeople(w) {
 		return true
@@ -197,7 +197,7 @@ func (d *Definition) mayAskSeveral(w Who) bool {
 	return false
 }
 
-// isLater reports whether stage comes after than in the order, and not in a parallel lane. The empty stage is the filing.
+// isLater reports whether the line named stage comes after the line named than, and not in a parallel lane. "" stands for the filing.
 func (d *Definition) isLater(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }

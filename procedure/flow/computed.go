@@ -95,8 +95,8 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 	return following[name]
 }
 
-// isCorrectableAt reports whether a correction (补正) can change the field name as the step called line saw it. That holds for a
-// field of the filing, and for one that is computed from the filing no later than that step.
+// isCorrectableAt reports whether a correction (补正) can change the value that the named field had at the named line. That holds for
+// a field of the filing, and for one that is computed from the filing no later than that line.
 func (d *Definition) isCorrectableAt(name, line string) bool {
 	return d.isFiledField(name) || d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line)
 }
@@ -107,7 +107,7 @@ func (d *Definition) isComputedAt(f Field, stage string) bool {
 	return f.Computed != nil && (f.At == stage || s != nil && s.Corrects && !d.isLater(f.At, stage) && d.isComputedFromFiling(f.Name))
 }
 
-// decimals is the number of decimal places in a field's integers.
+// decimals returns how many of the last digits of the field's stored integer are decimal places: 2 for money, and otherwise f.Places.
 func (f Field) decimals() int {
 	if f.Type == procedure.FieldMoney {
 		return 2
@@ -155,8 +155,7 @@ func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bo
 	return func(of []int64) (int64, bool) { return mulDiv(of[0], of[1]*up, down) }
 }
 
-// age returns the full years between two days, or -1 before the birth. A birthday on 29 February falls on the 28th in other
-// years.
+// age returns the full years from born to on, or -1 before the birth. In common years a birthday on 29 February falls on the 28th.
 func age(born, on calendar.Date) int64 {
 	years := on.Year - born.Year
 	if on.Before(born.AddMonths(12 * years)) {
@@ -183,7 +182,7 @@ func (d *Definition) withSources(names []string) []string {
 	return names
 }
 
-// translateComputed returns a template's Computed with the field names of the copy.
+// translateComputed returns a copy of c, or nil for nil, in which a template's field names are replaced by those in the district's copy.
 func (names counterparts) translateComputed(c *Computed) *Computed {
 	if c == nil {
 		return nil

@@ -68,7 +68,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 	return nil
 }
 
-// checkComputedValue adds a finding that shows a computed value to a user who may see it, and refuses a value out of bounds.
+// checkComputedValue adds a finding that shows the value o, and blocks a value out of bounds. It skips a resident's count of cases.
 func (r *formReader) checkComputedValue(f Field, o computedValue) {
 	shown := f.formatValue(o.n)
 	if f.ForStaff() && r.who.Actor.Role == procedure.Resident { // the checker allows it no bounds
@@ -151,8 +151,8 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
-// loadCasesOf returns the cases with an identity number, cached for this validation. It records the number in r.persons, so that
-// the store can detect a concurrent filing for the same person.
+// loadCasesOf returns this procedure's cases of the person with this identity number, cached for this validation. It records the
+// number in r.persons, so that the store can detect a concurrent filing for the same person.
 func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
@@ -167,8 +167,8 @@ func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedur
 	return found, err
 }
 
-// collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so far. The
-// store indexes them all, since a later version may count by them.
+// collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so far. The store
+// indexes every number, because a later version of the definition may count cases by it. An intake without such lookups loads none.
 func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
@@ -183,8 +183,8 @@ func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen
 	return r.persons, nil
 }
 
-// countCases counts the same person's other cases. A correction that keeps the person and the choices does not raise the stored count:
-// the cases that came later have counted this one.
+// countCases counts the same person's other cases for the field f. stored is f's previous value. If a correction keeps the person and
+// the choices, the result is at most stored, because the cases that were filed later have already counted this one.
 func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
 	all, err := r.loadCasesOf(ctx, r.values.Get(f.Computed.Of[0]).Is)
 	if err != nil {

@@ -77,7 +77,7 @@ func (d *Definition) mayRound(f Field) bool {
 	return f.op() == OpQuotient || f.op() == OpProduct && places > f.decimals()
 }
 
-// addComputedHints adds the computed fields, each with its description, to the console's layout hints.
+// addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if a field is computed.
 func (d *Definition) addComputedHints(hints map[string]any) {
 	how := map[string]string{}
 	for _, name := range d.computedFields() {

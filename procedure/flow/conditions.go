@@ -117,6 +117,7 @@ func (vs Values) determines(t Test, known func(name string) bool) bool {
 	return readable(t) || slices.ContainsFunc(flattenTests([]Test{t}), func(one Test) bool { return readable(one) && vs.Hold([]Test{one}) })
 }
 
+// checkTests adds a flaw for each condition that is malformed, reads an unknown field or line, or does not fit that field's type or values.
 func (c *checker) checkTests(all []Test) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
@@ -237,8 +238,8 @@ func (d *Definition) emptyFieldTexts(form Values) (all Values) {
 	return all
 }
 
-// requiredNames returns the names that must have a value when a line is reached. For an optional field that a text quotes, it
-// returns the stage that asks for the field instead: the field may be empty, but the stage must have been answered.
+// requiredNames returns the names that must have a value when l is reached. For a checkbox or optional field that a text only quotes,
+// it returns instead the stage that asks for the field, if any: the field may be empty, but that stage must have been answered.
 func (d *Definition) requiredNames(l Line) (names []string) {
 	for _, name := range append(l.neededNames(), d.documentRequirements(l)...) {
 		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || l.Copy != nil && l.Copy.Who.At != name

@@ -23,8 +23,7 @@ func (d *Definition) Disclosures() (all []Disclosure) {
 	return all
 }
 
-// privateInputs returns the private fields that some reader of a field may not read, among those that decide its value, its limit or
-// whether it is asked.
+// privateInputs returns the private fields that decide f's value, f's limit or whether f is asked, and that some reader of f may not read.
 func (d *Definition) privateInputs(f Field) (private []Field) {
 	inputs := slices.Concat(d.valueInputs(f), namesIn(f.When...), []string{f.Within})
 	for _, input := range d.Form {
@@ -36,8 +35,8 @@ func (d *Definition) privateInputs(f Field) (private []Field) {
 	return private
 }
 
-// valueInputs names the fields from which f is computed, directly or through fields that are not private. A private field ends the
-// search: what it reveals is reported for itself. A count of cases has no inputs, as it says nothing about the values it counts by.
+// valueInputs names the fields from which f is computed, directly or indirectly. It includes a private source but not that source's own
+// sources, which are reported separately. A count of cases has no inputs, because it does not reveal the values by which it counts.
 func (d *Definition) valueInputs(f Field) (names []string) {
 	direct := func(f Field) []string {
 		if f.op() == OpCases {

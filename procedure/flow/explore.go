@@ -114,6 +114,7 @@ type explorer struct {
 	steps      int                 // how many steps the solver has used: see maxSolverSteps
 }
 
+// newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.
 func newExplorer(c *checker) *explorer {
 	e := &explorer{checker: c, compiled: c.d.Procedure(), reached: markSet{}, lost: map[clockAt]bool{},
 		examples: map[string]string{}, formCache: map[string][]Values{}}
@@ -291,7 +292,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 	return collectTrails(nodes)
 }
 
-// checkDeadEnds stores in each node its next edge on the shortest path to an end, and adds a flaw if a cycle reaches no end.
+// checkDeadEnds adds a flaw if a cycle reaches no end. It also sets ends and onward in each node from which an end can be reached.
 func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 	before := map[*node][]*node{}
 	var queue []*node
@@ -379,8 +380,8 @@ func collectTrails(nodes []*node) (all []trail) {
 	return all
 }
 
-// selectCoveringTrails picks short trails that together cover every line and answer. The first is the usual one: it completes the
-// case with the fewest answers that are not the first of their stage. It sorts all in place.
+// selectCoveringTrails picks short trails that together cover every line and answer. The first trail is the usual path: it completes
+// the case and departs least often from each stage's first answer. The function sorts the slice all in place.
 func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {

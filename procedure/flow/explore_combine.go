@@ -6,7 +6,7 @@ package flow
 // manyMarks is the number of lines and answers in a list from which each path tries several unusual answers.
 const manyMarks = 300
 
-// shouldCombine reports whether the nodes cover so many lines and answers that each path should try several non-default answers.
+// hasManyMarks reports whether the nodes cover so many lines and answers that each path should try several non-default answers.
 func shouldCombine(nodes []*node) bool {
 	marks := markSet{}
 	for _, n := range nodes {

@@ -13,7 +13,7 @@ import (
 // A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
 // computed from them is a free variable within the range that they allow.
 
-// isOpaque reports whether a field is computed from rows or an identity number, of which the explorer has no model.
+// hasUnmodelledSource reports whether f is computed from a table's rows or an identity number, of which the explorer has no model.
 func (d *Definition) isOpaque(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
@@ -100,7 +100,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	return slot
 }
 
-// withoutUncomputable returns slots with the computed fields emptied that have an empty source. A sum is never emptied.
+// withoutUncomputable returns slots in which each computed field with an empty source is empty too, unless the field is a sum.
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
 		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].isEmpty() }
@@ -180,8 +180,8 @@ func exactlyAfter(high, low int, gap Gap) []inequality {
 	return []inequality{q, beyond.negate()}
 }
 
-// forEachBand tries every possible band for each banded field from index v on, and calls each with every solvable system. outcome
-// has one digit for each field and test of the group (see forEachOutcome); each receives it with the chosen bands appended.
+// forEachBand tries every combination of bands for the banded fields from index v on, and calls the function each for each solvable
+// one. outcome has one digit for each field and test (see forEachOutcome); the callback gets it with the chosen bands appended.
 func (g *group) forEachBand(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
@@ -276,7 +276,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 	return all
 }
 
-// withEmptySlots returns a copy of slots in which the selected fields are empty.
+// withEmptySlots returns a copy of slots in which the slot at index v has no value if empty(v) is true.
 func (g *group) withEmptySlots(slots []fieldSlot, empty func(v int) bool) []fieldSlot {
 	cut := slices.Clone(slots)
 	for v := range cut {
@@ -307,8 +307,8 @@ func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps
 	return open
 }
 
-// limitsForLater returns pairs of a field's index and a value to try now: one at or next to a limit that a later stage's tests or
-// bounds put on the field. For each later outcome it also calls witness with values of these fields that lead to it.
+// limitsForLater returns pairs of a field's index and a value to try now, at or next to a limit that later stages put on that field.
+// For each outcome of a later stage, it also calls witness with values that lead there; fields that no later stage reads are missing.
 func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int64)) (all [][2]int64) {
 	var read []string
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
@@ -359,8 +359,7 @@ func (g *group) highestValue(v int, earlier []int64) int64 {
 	return max(g.fields[v].Most, g.usualValue(v, earlier))
 }
 
-// usualComputedValue returns the value that a rehearsal shows for a count of cases or rows, or for a day of birth. ok is false for
-// any other field.
+// usualComputedValue is usualValue for a count of cases or rows, or for a date that an age is computed from; ok is false otherwise.
 func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) {
 	switch {
 	case f.op() == OpCases:

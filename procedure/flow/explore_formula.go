@@ -17,8 +17,7 @@ func (f formula) isDecreasingIn(argument int) bool {
 	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge)
 }
 
-// narrow removes from the bounds of s the values that cannot satisfy the formula. It changes s in place. ok is false if no value
-// is left.
+// narrow tightens the bounds of s in place, to exclude values that cannot satisfy the formula. ok is false if no value is left.
 func (f formula) narrow(s system) (changed, ok bool) {
 	for _, highest := range []bool{false, true} {
 		corner := make([]int64, len(f.in)) // the arguments of the lowest or the highest result
@@ -103,7 +102,8 @@ func (s system) withImplied() system {
 	return s
 }
 
-// findSolution returns a solution near the wanted values, by bisection, or nil if there is none or the steps are used up.
+// findSolution returns a value for each variable, found by bisection, or nil if there is no solution or the solver's budget of steps is
+// used up. wanted gives the preferred value of the variable v, from the values already chosen for the earlier variables.
 func (s system) findSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	s, ok := s.solve()
 	if !ok {

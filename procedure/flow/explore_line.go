@@ -86,8 +86,8 @@ func (e *explorer) reportMissingValue(l Line, name string) {
 	e.addFlaw("text.unknown", "到这里时，%s可能还没有", e.d.displayName(name))
 }
 
-// exploreStage calls after for each way in which a stage can end: each answer with each form, each return, and silence. It adds a
-// flaw if no answer can be given, if silence would amount to consent, or if another system would decide the case.
+// exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return, and silence. It
+// adds flaws if no answer can be given, the stage's clock is not running, silence means consent, or another system decides the case.
 func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	if len(e.d.Clocks) > 0 {
@@ -214,7 +214,7 @@ func hasAllMarksOf(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
-// cachedForms is sampleForms for a stage, cached. After maxFilled forms in all it returns nil and uses up the budget of states.
+// cachedForms returns sampleForms, cached. Once it has returned over maxFilled forms in total, it returns nil and uses up the state budget.
 func (e *explorer) cachedForms(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
 	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.isFiledField(v.Name) })
@@ -298,8 +298,7 @@ func (e *explorer) describeExample(form Values) string {
 	return e.examples[e.at.Line]
 }
 
-// sampleFieldValues returns one value for each outcome of the conditions on a field that the solver does not handle: a choice, a
-// checkbox or a text.
+// sampleFieldValues returns one value for each outcome of the conditions on f, a choice, checkbox or text. An empty value is an outcome.
 func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	var tests []Test
 	for _, t := range e.conditions {

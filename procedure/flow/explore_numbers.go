@@ -14,9 +14,9 @@ import (
 // group is a set of number or date fields that limits and conditions link to each other. The solver chooses their values together.
 type group struct {
 	d      *Definition
-	fields []Field // in the order of the form; among days, the day of filing is first
-	tests  []Test  // without alternatives, each once
-	filled map[string][]Values
+	fields []Field             // in the order of the form; among days, the day of filing is first
+	tests  []Test              // without alternatives, each once
+	filled map[string][]Values // the cached results of sampleGroup
 }
 
 // missing stands for a field without a value.
@@ -241,7 +241,7 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	return earlier[0] + 30
 }
 
-// isArtificialLimit reports whether n is so extreme that it must come from the program's default limit, not the definition's.
+// isArtificialLimit reports whether the bound n on f is so extreme that it stems from the program's default range, not from the definition.
 func (f Field) isArtificialLimit(n int64) bool {
 	if f.Type == procedure.FieldDate {
 		return n != missing && (n < -2*century || n > 2*century)
@@ -249,9 +249,9 @@ func (f Field) isArtificialLimit(n int64) bool {
 	return f.Most == 0 && n > f.limit()/10
 }
 
-// sampleValues returns values for the fields that are filled in now: one set for each outcome of the tests, including those on
-// later fields. Where values restrict later stages, it adds those at and next to the limits of each outcome. Sets that leave the
-// same outcomes feasible count once.
+// sampleValues returns sets of values for the fields that the current stage fills in: one set for each outcome of the tests, including
+// tests on later fields. If later stages depend on the values, it adds sets at and next to each outcome's limits. Of the sets that leave
+// the same outcomes feasible it keeps one. The most usual set comes first. steps counts the solver's work.
 func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	if g.hasComputedField() {
 		return g.sampleComputedValues(slots, steps)
@@ -306,7 +306,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	return all
 }
 
-// feasibleOutcomes returns, as one key, the outcomes that later stages can still reach once the other fields have these values.
+// feasibleOutcomes returns, joined into one key, the outcomes still reachable when all fields but those of later stages are set to values.
 func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) string {
 	slots = slices.Clone(slots)
 	for v, s := range slots {
@@ -320,7 +320,7 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 	return strings.Join(slices.Compact(open), " ")
 }
 
-// countUnusual counts the values that differ from the usual ones. An empty field and a zero count more.
+// unusualnessScore adds 1 for each value other than usualValue, and more for a zero or an empty field. Values derived by formula add 0.
 func (g *group) countUnusual(values []int64) (n int) {
 	for v, value := range values {
 		if f := g.fields[v]; f.Computed == nil || g.d.isOpaque(f) {

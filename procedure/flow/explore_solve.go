@@ -88,8 +88,8 @@ func (s system) withRule(q inequality) system {
 	return s
 }
 
-// solve returns a copy of s with the bounds narrowed by its rules and formulas; without formulas both bounds are then solutions.
-// It reports false if the bounds become empty, or after maxSolverSteps.
+// solve returns a copy of s with its bounds narrowed by the rules and formulas; without formulas, least and most are then solutions.
+// It adds its work to s.steps, and reports false if there is no solution or s.steps exceeds maxSolverSteps.
 func (s system) solve() (system, bool) {
 	s.least, s.most = slices.Clone(s.least), slices.Clone(s.most)
 	*s.steps += 20 * len(s.least)
@@ -145,8 +145,8 @@ func (s system) diverges() bool {
 	return true
 }
 
-// nearestSolution returns a solution of a solved system. It takes the variables in order, each as near as it can to a wanted value, which may
-// depend on the earlier ones.
+// nearestSolution returns a value for each variable of s, which solve must have narrowed. It fixes the variables in order, each as
+// near as possible to the result of wanted. wanted gets the variable's index, and the values already fixed in earlier[:v].
 func (s system) nearestSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	for v := range s.least {
 		n := min(max(wanted(v, s.least), s.least[v]), s.most[v])

@@ -31,7 +31,7 @@ func (d *Definition) residentFieldNeedsFormat2(f Field) bool {
 	return d.isResidentField(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
 }
 
-// maxLimit is the largest limit that a definition may set for the field.
+// maxLimit returns the largest value that a definition may give to f.Most.
 func (f Field) maxLimit() int64 { return fieldLimits[f.Type][1] * f.scale() }
 
 func (f Field) hasChoices() bool {
@@ -121,7 +121,7 @@ func (f Field) describeChoices() string {
 	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
 }
 
-// addColumnStatements lists each column, and their order, for the differences between versions.
+// addColumnStatements adds to all a description of each column of the table f and of their order, for comparing two versions.
 func (f Field) addColumnStatements(all *statements) {
 	key, what := "field "+f.Name, "栏目「"+f.Title+"」"
 	all.add(key+"/columns", what+"的各列", joinWords(f.Columns, func(c Field) string { return c.Title }))

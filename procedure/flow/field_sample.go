@@ -9,8 +9,8 @@ import (
 // sampleRegion is the code of no real region, so that a sample identity number is nobody's.
 const sampleRegion = "990101"
 
-// Sample returns a valid value of the field, to be encoded as JSON, for demos and simulations. It does not handle units and
-// attachments. Different serial numbers give different identity numbers.
+// Sample returns a value of f for demos and simulations, to be encoded as JSON; serial varies identity numbers and single choices.
+// A date is always 2026-03-02, whatever its limits. Unit and attachment fields get a placeholder text, which is not valid.
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:

@@ -34,7 +34,7 @@ func (v Value) Born() (calendar.Date, bool) {
 	return card.Born, why == ""
 }
 
-// Column returns the column of rows with the given name, or nil.
+// Column returns the column of the table f that has the given name, or nil.
 func (f Field) Column(name string) *Field {
 	return findFirst(f.Columns, func(c Field) bool { return c.Name == name })
 }

@@ -26,8 +26,8 @@ func unreadableError(format string, args ...any) error {
 
 var errTooLarge = unreadableError("事项定义最多 %d KB。", MaxBytes>>10)
 
-// Read parses a definition file in UTF-8, YAML or JSON, and names its unnamed lines. It refuses, with the line and the cause, what
-// it cannot read with certainty and what the editor could not save. Check validates everything else.
+// Read parses a definition from a UTF-8 file in YAML or JSON, and names its unnamed lines. It refuses, with line number and cause, a
+// file that is ambiguous, exceeds MaxBytes or could not be saved by the editor. Check validates everything else.
 func Read(file []byte) (*Definition, error) {
 	if len(file)-bytes.Count(file, []byte("\r\n")) > MaxBytes {
 		return nil, errTooLarge

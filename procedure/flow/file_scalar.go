@@ -141,7 +141,7 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	}), nil
 }
 
-// checkUnquoted refuses a text without quotes that was probably meant as something else.
+// checkUnquoted refuses an unquoted text that looks like a boolean, contains another key, or is cut short by a # before a digit.
 func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	if numberSign.MatchString(n.LineComment) {
 		return lineError(n.Line, "空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
@@ -195,7 +195,7 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 	}))
 }
 
-// isList reports whether the struct field that a value belongs to is a slice.
+// isList reports whether the struct field at.key of the type at.owner is a slice.
 func isList(at valueSlot) bool {
 	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool { return f.Name == at.key && f.Type.Kind() == reflect.Slice })
 }

@@ -95,7 +95,7 @@ func parseYAMLDocuments(lines []string) (roots []*yaml.Node, err error) {
 // maxRepairs bounds how often a file is parsed again to find a typing mistake.
 const maxRepairs = 20
 
-// syntaxError explains why lines could not be parsed. A typing mistake is the cause if the parser's error changes once it is repaired.
+// syntaxError converts the parser's error failure to a Chinese one with a line number. It blames a typo whose repair changes the error.
 func syntaxError(lines []string, failure error) error {
 	fails := func(lines []string) bool {
 		_, err := parseYAMLDocuments(lines)

@@ -250,7 +250,7 @@ func jsonFields(t reflect.Type) (all []reflect.StructField) {
 
 func isOmittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("json"), ",omit") }
 
-// isRequired reports whether the API refuses a field's zero value. Check reports what else is missing, and the editor can add it.
+// isRequired reports whether a file must give f: it is not omittable, and is or contains an enumeration. Check reports other omissions.
 func isRequired(f reflect.StructField) bool {
 	return !isOmittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), isRequired))
 }

@@ -350,7 +350,7 @@ func (l Line) Lists() [][]Line {
 // Length returns the period as a calendar.Period.
 func (p Period) Length() calendar.Period { return calendar.Period{N: p.N, Unit: p.Unit} }
 
-// Lines returns all lines of the order, each before those nested in it.
+// Lines returns pointers to all lines of d.Order, including nested ones; each line comes before those nested in it.
 func (d *Definition) Lines() []*Line { return flattenLines(d.Order) }
 
 func flattenLines(list []Line) (all []*Line) {

@@ -16,7 +16,7 @@ const (
 	DuringStage Happened = "during_stage" // from the day on which its stage opened until today
 )
 
-// Title returns the bound in Chinese, or "" for an unknown one.
+// Title returns a Chinese phrase for the range of days that h allows, or "" if h is unknown.
 func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
 }
@@ -34,7 +34,7 @@ func (c *checker) checkPastDateSetting(f Field) {
 	}
 }
 
-// checkPastDate refuses, if f.Happened is set, a future day, a filed day after the filing, or a DuringStage day before the stage.
+// checkPastDate adds a finding if day breaks f.Happened: it is after today, after a filing that asks for f, or before f's stage.
 func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
 	switch {
@@ -48,8 +48,8 @@ func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	}
 }
 
-// HappenedOn returns a rehearsal's form with the stage's Field.Happened dates set to today, the other such dates taken from before,
-// and computed dates updated. If that would change the result of a condition, it returns form unchanged.
+// HappenedOn returns a copy of a rehearsal's form in which the Field.Happened dates of stage are today, those of other stages come from
+// the earlier form before, and dependent dates are recomputed. If that would change a condition's result, it returns form unchanged.
 func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before Values) Values {
 	moved := slices.Clone(form)
 	for _, f := range d.Form {

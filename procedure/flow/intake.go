@@ -34,8 +34,7 @@ type intake struct {
 	*Published
 }
 
-// Intake returns the functions that validate this version's forms, convert them into filings, and read their parties and
-// communities.
+// Intake returns the functions that validate this version's forms, convert them to filings, and read their parties and communities.
 func (p *Published) Intake(r Reads) procedure.Intake {
 	i := intake{r, p}
 	return procedure.Intake{Check: i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned}
@@ -62,8 +61,8 @@ type formReader struct {
 	computedState
 }
 
-// readForm parses and validates a form at the stage who.Stage, and computes its computed fields. Invalid values become findings of
-// the returned reader; a malformed form is an error.
+// readForm parses a form and computes its computed fields. It validates only the fields that who.Stage fills in, corrects or revises:
+// invalid values become findings of the returned reader. A malformed form is an error.
 func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*formReader, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
@@ -167,7 +166,7 @@ func (r *formReader) addError(code string, f Field, format string, args ...any) 
 	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
 }
 
-// addValue validates v and adds it to r.values with its display text, even if invalid. It keeps the findings only if judged is set.
+// addValue validates v and appends it to r.values with its display text, even if it is invalid. If judged is false, it drops v's findings.
 func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
@@ -412,8 +411,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, title, err
 }
 
-// Suppose tells a forecast whether it can go on past a stage. It assumes no facts, and reports Unknown if the stage fills in a
-// field that later lines read. It serves as procedure.Intake.Suppose.
+// Suppose implements procedure.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if the stage s.Stage
+// fills in a field that some line reads, so that the forecast cannot go on past that stage.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	used := d.usedNames()
 	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil

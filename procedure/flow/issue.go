@@ -56,7 +56,7 @@ func (d *Definition) quotedStages(l Line) (stages []string) {
 	return stages
 }
 
-// describeDottedName returns the Chinese name of a fact of the case or a part of an answer, or "" for any other name.
+// describeDottedName returns the Chinese name of a document's variable such as case.number or review.opinion, or "" for any other name.
 func (d *Definition) describeDottedName(name string) string {
 	if stage, part := d.splitAnswerVariable(name); stage != "" {
 		return d.Stage(stage).Title + partWords[part]
@@ -81,7 +81,8 @@ func (d *Definition) documentRequirements(l Line) []string {
 	return append(d.documentInputs(l), slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
 }
 
-// Letter returns a line's document as it is stored in the event log. values include the facts of the case.
+// Letter returns the document of the `issue` line l as the event log stores it. values must include case.number and the like. Private
+// fields, tables, quoted answers and the filing date get only a placeholder with their title.
 func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	i := l.Issue
 	letter := procedure.IssuedLetter{Line: l.Name, Subject: strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
@@ -107,7 +108,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	return letter
 }
 
-// skipDocuments returns the index of the first line from at on that is not an unconditional `issue` line, at most the last index.
+// skipDocuments advances the index at past unconditional `issue` lines and returns it. It never goes beyond the last line of list.
 func skipDocuments(list []Line, at int) int {
 	for at >= 0 && at+1 < len(list) && list[at].Issue != nil && len(list[at].When) == 0 {
 		at++
@@ -115,7 +116,7 @@ func skipDocuments(list []Line, at int) int {
 	return at
 }
 
-// refusalAfterDocuments returns the End that refuses the case after the `issue` lines starting at from in one of lists, or nil.
+// refusalAfterDocuments finds from in lists and skips the `issue` lines there. It returns the next line's End if it is a refusal, or nil.
 func refusalAfterDocuments(from *Line, lists ...[]Line) *End {
 	for _, list := range lists {
 		if at := lineIndex(list, from.Name); at >= 0 && isRefusal(list, at) {
@@ -188,9 +189,8 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 	}
 }
 
-// mustReissue reports whether a direct return (直达) would skip a document whose content may have changed in a way that the
-// workflow cannot compare: it quotes the opinion of the stage list[answered], or a private field after that stage has submitted the
-// form (filled).
+// mustReissue reports whether a direct return (直达) would skip a document that may have changed in a way the workflow cannot compare.
+// Such a document quotes the answer of the stage list[answered], or a private field if that stage has submitted the form (filled).
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
 		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {

@@ -16,7 +16,7 @@ type enclosingList struct {
 	lane int
 }
 
-// findEnclosingLists returns the lists around a line, the outermost first.
+// findEnclosingLists returns the nested lists that contain the line called name, the outermost first, and whether list has that line.
 func findEnclosingLists(list []Line, name string) (frames []enclosingList, found bool) {
 	for i := range list {
 		if list[i].Name == name {
@@ -47,7 +47,7 @@ func (d *Definition) areParallel(a, b string) bool {
 	})
 }
 
-// hasSets reports whether a line stores one set of fields for each unit or period.
+// hasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields per unit or period.
 func (d *Definition) hasSets(l Line) bool {
 	return l.Every != nil && l.Every.Separate || l.Each != nil && len(d.fieldsIn(l)) > 0
 }
@@ -100,7 +100,7 @@ func (f Field) isNumeric() bool {
 	return f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney
 }
 
-// usesLanes reports whether some lane has fields, or some every is separate.
+// usesLanes reports whether a stage within a lane asks for fields, or an `every` line has Separate set.
 func (d *Definition) usesLanes() bool {
 	return len(d.EmptyLaneValues()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
 }
@@ -137,7 +137,7 @@ func (d *Definition) EmptyLaneValues() Values {
 	return d.emptyLaneValues(func(Field) bool { return true })
 }
 
-// InitialLaneValues returns the values with which the lists of a line begin: the fields of its lanes are empty, and so are those of later lanes.
+// InitialLaneValues returns empty values for the lane fields within and after l, to reset them as l begins; nil if l has no lane fields.
 func (d *Definition) InitialLaneValues(l Line) Values {
 	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || l.Every != nil && !l.Every.Separate {
 		return nil
@@ -257,7 +257,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	return row
 }
 
-// setColumns returns the columns that say to which unit and period a row of a line belongs.
+// unitAndPeriodColumns returns the extra columns that name a row's unit and period, if the line is repeated with fields for each.
 func (d *Definition) setColumns(line string) (columns []Field) {
 	if of := d.unitsField(line); of != "" {
 		columns = append(columns, Field{Name: procedure.UnitColumn, Title: "填报单位", Type: procedure.FieldUnit, Level: d.Field(of).Level})
@@ -297,8 +297,8 @@ func (d *Definition) setTables() (tables []Field) {
 	return tables
 }
 
-// addTableHints adds layout hints for setTables: to widgets those of nested columns, and to only the stages that may read a whole
-// private table. A stage that runs for each unit may not: its task carries the values of its own unit.
+// addTableHints adds the layout hints of setTables. widgets gets the controls of nested columns, and only gets the stages that may read
+// each private table. A stage that runs for each unit may not read the whole table: its task carries the values of its own unit.
 func (d *Definition) addTableHints(widgets map[string]string, only map[string][]string) {
 	for _, t := range d.setTables() {
 		for _, f := range t.Columns {
@@ -315,8 +315,8 @@ func (d *Definition) addTableHints(widgets map[string]string, only map[string][]
 	}
 }
 
-// laneSourceFields names the filed fields from which a lane's stage computes some of its own. The workflow has these values from the answer,
-// so after a correction of a source the stage is asked again.
+// laneSourceFields returns the fields of the filing from which a stage in a lane computes its own fields; nil outside a lane. The
+// workflow gets the computed values only with the answer, so the stage is asked again when one of these fields is corrected.
 func (d *Definition) laneSourceFields(stage string) []string {
 	if !d.inLane(stage) {
 		return nil

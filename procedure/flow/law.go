@@ -171,8 +171,8 @@ func (c *comparison) checkFieldKept(f Field) {
 	}
 }
 
-// checkChoicesKept checks the choices of mine, the copy of the template's field f, that no legal test names. Each is a flaw unless
-// the template has such a choice too and the copy gives it a quorum test; the lines of these tests are added to c.quorums.
+// checkChoicesHaveQuorum adds a flaw for each choice of mine, the copy of the template's field f, that no legal test covers. It accepts
+// the choice if f has an uncovered one too and the copy has its own quorum test for it; that test's line is added to c.quorums.
 func (c *comparison) checkChoicesKept(f, mine Field) {
 	var named []string
 	var model []Test
@@ -237,7 +237,7 @@ func (c *comparison) checkLineKept(l Line) {
 	}
 }
 
-// keepsPeriods reports whether the copy keeps the fixed periods of a line. Those of a notice and a wait may be longer.
+// keepsPeriods reports whether the copy's line mine keeps the fixed periods of the template's line l. A notice or wait may be longer.
 func (c *comparison) keepsPeriods(l, mine Line) bool {
 	theirs, ours := c.template.periodsOf(l), c.d.periodsOf(mine)
 	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {

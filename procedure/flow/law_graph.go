@@ -84,8 +84,8 @@ func (g *graph) linkSuccessors(list []Line, after string) {
 	}
 }
 
-// addExits calls add for each line that can follow l when its condition holds. A direct return needs no arc of its own: Advance
-// skips only lines whose inputs are unchanged.
+// addExits calls add for each line that can follow l when l's condition holds; to is "" after an end, and done is arc.done. A direct
+// return needs no arc of its own: Advance skips only lines whose inputs are unchanged.
 func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {

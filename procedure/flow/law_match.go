@@ -86,7 +86,8 @@ func matchCounterparts(template, d *Definition) counterparts {
 	return m
 }
 
-// sameVerb reports whether both lines are ask, open, show, wait, go or phase lines, both complete the case, or both are neither.
+// sameVerb reports whether two lines have the same action. It tells apart ask, open, show, wait, go, phase and an end that completes
+// the case; all other actions count as one.
 func sameVerb(l, o *Line) bool {
 	verb := func(l *Line) [7]bool {
 		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l)}
@@ -96,7 +97,8 @@ func sameVerb(l, o *Line) bool {
 
 func completesCase(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
 
-// caption returns the text by which lines of a template and a copy are matched: a title without variables, a register or a kind.
+// matchingText returns the text by which lines of a template and a copy are matched: an ask or wait line's title, an enter line's
+// register and state, an open line's kind, or else the line's first text without its variables.
 func caption(l *Line) string {
 	switch {
 	case l.Ask != nil:
@@ -111,7 +113,7 @@ func caption(l *Line) string {
 	return strings.TrimSpace(replaceVariables(l.texts()[0], func(string) string { return "" }))
 }
 
-// translateTests returns tests of the template in the names of the copy.
+// translateTests returns copies of a template's tests with Of and Share.Of renamed for the copy. Before, After and Or are unchanged.
 func (m counterparts) translateTests(all []Test) []Test {
 	all = slices.Clone(all)
 	for i, t := range all {

@@ -64,8 +64,8 @@ func (o orderCheck) countingStages() []string {
 	return all
 }
 
-// listGuards returns the sets of template lines of which a case may have to pass one: the counting stages, each legally fixed line
-// alone, and each pair of displays, since either notice may publish a decision.
+// listGuards returns the candidate guards. A guard is a set of template lines of which a case must pass at least one. The candidates
+// are all counting stages together, each legally fixed line alone, and each pair of displays, since either may publish a decision.
 func (o orderCheck) listGuards() (all [][]string) {
 	if len(o.votes) > 0 {
 		all = append(all, o.countingStages())
@@ -158,8 +158,8 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
 }
 
-// checkOwnQuorums checks the quorum conditions that the district has added. A vote must pass them before it succeeds, and a
-// failure must obey the same rules of order as the template's first failed vote.
+// checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if the path after
+// failing that test bypasses one of guards that the template's first failed vote must pass.
 func (o orderCheck) checkOwnQuorums(guards [][]string) {
 	for _, own := range o.quorums {
 		if slices.ContainsFunc(guards, func(guard []string) bool {
@@ -194,8 +194,8 @@ func (o orderCheck) checkMeetingOrder() {
 	}
 }
 
-// checkNoticeIsImmediate refuses a line that takes time between setting a meeting's day and announcing it, because the fixed
-// period is counted from the former.
+// checkNoticeIsImmediate adds a flaw for each time-consuming line between the stage that sets a meeting's day and its notice. The legal
+// period is counted from that stage, so a delay would shorten the notice.
 func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	if s.stage == "" || s.notice == "" {
 		return
@@ -211,9 +211,8 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	}
 }
 
-// checkHandoverEnds adds a flaw if the copy misuses an end at which the template completes a case without any legally fixed line,
-// because the matter is handed over to another body. In the execution phase, only the stages that lead to that end in the
-// template may lead there.
+// checkHandoverEnds adds a flaw if, in the execution phase, the copy reaches a handover end without passing a stage that leads there in
+// the template. A handover end completes a case without any legally fixed line, because another body takes the matter over.
 func (o orderCheck) checkHandoverEnds() {
 	free := o.theirs.searchAvoiding("", o.lines, true)
 	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })

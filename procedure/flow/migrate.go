@@ -41,9 +41,9 @@ type migrator struct {
 	clocks    map[string]Verb // the last operation on each clock on the way to the position
 }
 
-// Migrate decides where a case would stand under the next version. It walks that version from its first line with the case's
-// values and answers, and must arrive at the lines where the case waits without meeting one that the case has not passed. It is
-// pure: the dry run and the workflow both call it. Constructs without a rule of their own must be equal in both versions.
+// Migrate returns where a running case would stand under the version next, or a Refusal. It replays the case's values and answers on
+// next, and refuses unless it reaches the lines where the case waits without meeting a required line that the case has not passed.
+// Constructs without a rule of their own must be equal in both versions. It is pure: the dry run and the workflow both call it.
 func Migrate(old, next *Definition, at Position, form Refit) Migration {
 	m, before := newMigrator(old, next, at, form), newMigrator(old, old, at, Refit{Facts: at.Facts})
 	m.checkCase(form)
@@ -132,8 +132,8 @@ func (d *Definition) mentions(field string) bool {
 	return strings.Contains(text, `"`+field+`"`) || strings.Contains(text, "{"+field+"}")
 }
 
-// checkClocks plans what happens to each running clock of the case: it is stopped if the new version lacks it, and extended if its
-// period has grown. It refuses the migration if the new version starts, pauses or stops the clock elsewhere. before holds the last
+// planClockChanges adds to m.Clocks a stop for each running clock that the new version lacks, and an extension for each whose period
+// has grown. It refuses the migration if the new version starts, pauses or stops a running clock elsewhere. before holds the last
 // operation on each clock under the old version.
 func (m *migrator) checkClocks(before map[string]Verb) {
 	known := m.at.Track.Walk.Known
@@ -160,8 +160,8 @@ func (m *migrator) checkClocks(before map[string]Verb) {
 	}
 }
 
-// extendClock plans the extension of a running clock if the new period is longer, and notes any change of period. A deadline never
-// moves earlier, and a missed one stays missed.
+// extendClock adds to m.Clocks an extension of k if the period next is longer in the same unit, and adds a note for any change of
+// period. A deadline never moves earlier, and a missed one stays missed.
 func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) {
 	if k == nil || old.Length() == next.Length() {
 		return
@@ -205,7 +205,7 @@ func mustMarshal(v any) []byte {
 	return text
 }
 
-// equalJSON compares two parts of definitions as they are stored, where an empty list equals a missing one.
+// equalJSON reports whether a and b have the same JSON. In a definition, an empty optional list thus equals a missing one.
 func equalJSON[T any](a, b T) bool { return bytes.Equal(mustMarshal(a), mustMarshal(b)) }
 
 // CleanupOf returns the register states to set when a case that wrote rows ends (see Definition.Cleanup). versions are those that

@@ -70,8 +70,8 @@ func (f Field) isNewlyComputed(old *Field) bool {
 	return f.Computed != nil && (old == nil || !equalJSON(old.Computed, f.Computed) || !equalJSON(old.When, f.When))
 }
 
-// readAllFields returns the stored values of all fields that this version has, whichever stage asks for them. It reads them as of a line after
-// the last, at which nothing is computed.
+// readAllFields returns the stored values of this version's fields, whichever stage asks for them, except fields whose conditions fail.
+// It reads the form as if the case were past the last line, so that nothing is validated or computed anew.
 func (p *Published) readAllFields(ctx context.Context, reads Reads, form map[string]json.RawMessage, who procedure.Filer, now time.Time) (Values, error) {
 	own := map[string]json.RawMessage{}
 	for _, f := range p.Definition.Form {
@@ -135,8 +135,8 @@ func (f Field) comparablePart() Field {
 	return f
 }
 
-// acceptsStoredNumber reports whether v is within the bounds of f, the new version of old; the order was checked only for such
-// numbers. It is true for a new field or a non-number, and ignores an unchanged Within bound.
+// acceptsStoredNumber reports whether the stored number v is within the bounds of f, the new version of old: the checker has explored
+// only such numbers. It is true for a new or non-numeric field, and ignores an unchanged Within bound.
 func (f Field) acceptsStoredNumber(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
 	if old == nil || err != nil || !f.isNumeric() {

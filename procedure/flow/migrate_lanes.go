@@ -7,7 +7,7 @@ import "slices"
 
 const changedLanes = "本件已经到了同时办理、逐个单位或定期办理的步骤，新版改了其中各自填写的栏目，或者新用到了它们"
 
-// sameLanes reports whether two versions have the same fields in their lanes, and the next reads none of them that the old did not.
+// sameLanes reports whether old and next have the same lane fields, and next reads no lane field that old does not read.
 func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {
@@ -39,7 +39,7 @@ func (m *migrator) checkLanes() {
 	}
 }
 
-// laneValues returns those of the known values that the stages of a line have given to fields of lanes.
+// laneValues returns the values in known of the lane fields that l, or a stage nested in l, asks for.
 func (d *Definition) laneValues(l Line, known Values) (values Values) {
 	for _, f := range d.Form {
 		within := f.At == l.Name || slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })

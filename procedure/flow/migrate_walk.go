@@ -21,8 +21,8 @@ type migrationWalk struct {
 	carried []Done
 }
 
-// migrateList walks the new version of a list, to, as far as the case's track t has come in the old version, from. It returns the
-// new track and the answers on its path, or sets m.Refusal if the case cannot reach the same position.
+// migrateList replays the case's track t through the old list from on the new list to; known holds the answers before the list. It
+// returns the new track and the answers on its path, or sets m.Refusal if the case cannot reach the same position.
 func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track, Values) {
 	r := &migrationWalk{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
 	out := &Track{ID: t.ID, Own: t.Own}
@@ -67,8 +67,8 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	return out, r.walk.Known
 }
 
-// stillHolds reports whether the conditions next hold for the case under the new version. If they equal the old conditions and
-// evaluate alike under both versions, it returns their recorded result, held: values may have been revised since.
+// stillHolds reports whether the new version's conditions, next, hold for the case. If they equal old and evaluate alike under both
+// versions, it returns held, the result that they had when the case passed them, because values may have been revised since.
 func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
 	if slices.EqualFunc(old, next, equalJSON) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
@@ -241,7 +241,7 @@ func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Tr
 	return out, result
 }
 
-// checkRepeats refuses if the new version would repeat, after the index upTo, a line that the case has carried out.
+// checkRepeats refuses the migration if the new version places a line that the case has already carried out after the line to[upTo].
 func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 	for _, at := range r.track.passedIndexes() {
 		old := r.from[at]
@@ -260,7 +260,7 @@ func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 	}
 }
 
-// migrateCurrentLine migrates the line at which the case waits.
+// migrateCurrentLine moves the waiting case from old to line or refuses. It adds to r.Stands, and sets out.Again to ask a stage anew.
 func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
 	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.hasChangedInputs(v, r.before) }) {

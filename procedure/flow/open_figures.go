@@ -70,7 +70,7 @@ func (d *Definition) ReadsWinners(line string) bool {
 	return slices.Contains(d.usedNames(), line+figureWinners)
 }
 
-// Figures returns r and the winners' names as values named <line>.<figure>. An empty text becomes a placeholder with its title.
+// Figures returns the counts in r and the winners as values named <line>.<figure>. A missing result or winners text becomes 〔title〕.
 func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 	number := func(n int64) string { return strconv.FormatInt(n, 10) }
 	known := map[string]string{figureAll: number(r.All), figureCast: number(r.Cast), figureAgreed: number(r.Agreed), figureSeated: number(r.Seated),
@@ -91,8 +91,8 @@ func (s Step) Vote() *procedure.VoteResult {
 	return &procedure.VoteResult{All: number(figureAll), Cast: number(figureCast), Agreed: number(figureAgreed), Seated: number(figureSeated)}
 }
 
-// sampleFigures returns values of a line's figures, one set for each outcome of the tests on them. The rule of the vote is
-// unknown here, so any figures may come with either answer.
+// sampleFigures returns one sample of the figures of l's vote or election for each outcome of the tests on them, or one empty sample
+// if l has no figures. The rule of the vote is unknown here, so any figures may come with either answer.
 func (e *explorer) sampleFigures(l Line) []Values {
 	fields := l.figureFields()
 	if len(fields) == 0 {

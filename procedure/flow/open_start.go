@@ -52,8 +52,7 @@ func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Sta
 	return s
 }
 
-// compileOpen adds to p the stages of a line that opens a child case: its StartStage, if a post files the child, and its
-// FailureStage.
+// compileOpen adds to p the stages of the `open` line l: its StartStage, if a post files the child case, and its FailureStage.
 func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 	if o := l.Open; o.Who != nil {
 		s := d.StartStage(l.Name)
@@ -233,12 +232,12 @@ func (d *Definition) opensNeedFormat2() bool {
 	})
 }
 
-// Gives reports whether the parent determines a field of the child.
+// Gives reports whether o supplies the child's field through Take, Set or Write.
 func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""
 }
 
-// isKeptBy reports whether mine, a copy of the template's o, has o's procedure and constants. It is true unless o is Fixed.
+// isKeptBy reports whether mine, a copy of the template's o, has o's Kind and Set values. It is always true if o is nil or not Fixed.
 func (o *Open) isKeptBy(mine *Open) bool {
 	if o == nil || !o.Fixed {
 		return true

@@ -56,7 +56,7 @@ type Asking struct {
 	Signers bool               `json:"signers,omitempty"` // an added signer or a helper has still to answer
 }
 
-// Reach removes a line from t.Done when the walk reaches it, and appends it anew if it is carried out rather than skipped.
+// Reach records that the walk has reached a line: it removes the line from t.Done, and appends it again if carried (not skipped) is set.
 func (t *Track) Reach(line string, carried bool) {
 	t.Done = slices.DeleteFunc(t.Done, func(d Done) bool { return d.Line == line })
 	if carried {

@@ -43,8 +43,8 @@ func appendMissing(list []string, texts ...string) []string {
 	return list
 }
 
-// CheckPast validates values that are imported into a register without a case, as the form would. No field is required and no day
-// has to lie ahead. Units, rows and attachments are left to the caller.
+// CheckPast returns findings for values that are imported into a register without a case. No field is required and no day has to lie
+// ahead. It skips values that cannot be decoded, single choices, units, rows and attachments.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {
 	r := &formReader{intake: intake{Published: &Published{Definition: d}}, today: today}
 	for _, f := range d.Form {

@@ -59,7 +59,7 @@ func (d *Definition) ResidentFields() []Field {
 	return slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.At != "" || d.SetOnReopening(f.Name) || f.ForStaff() })
 }
 
-// RoutingFields names the filed fields that decided who may see the case. A resident cannot correct them.
+// RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident cannot correct them.
 func (d *Definition) RoutingFields() []string { return append(namesIn(d.Discreet...), d.Concerned) }
 
 // checkObjections checks that the objections to a notice reach a stage which cannot be left without replying to them.

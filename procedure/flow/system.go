@@ -68,8 +68,8 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	}
 }
 
-// whySystemDecides returns why the answer of a system would decide a case with these values, or "". It does if, before any person has a
-// choice, it can lead to a refusal, past an approval that it can also lead to, or to the approval of a case that no person has handled.
+// whySystemDecides returns a Chinese reason why the external system at the stage own would decide a case with these values, or "". It
+// would if its answer alone can refuse the case, skip a person's approval, or approve a case that no person has handled.
 func (d *Definition) whySystemDecides(own *Line, values Values) string {
 	g := newRoutes(d, own, values)
 	after := func(stops func(*Line) bool) (reached []*Line) {

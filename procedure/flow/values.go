@@ -84,7 +84,7 @@ func (vs Values) Period(of []Period) Period {
 	return of[slices.IndexFunc(of, func(p Period) bool { return vs.Hold(p.When) })] // the last has none
 }
 
-// Fill substitutes the variables in a text. Values are not scanned for further variables.
+// Fill replaces each {name} in text by that value's display text, or by "" if there is none. Inserted texts are not scanned again.
 func (vs Values) Fill(text string) string {
 	return replaceVariables(text, func(name string) string {
 		v := vs.Get(name)

@@ -119,7 +119,7 @@ func lineIndex(list []Line, name string) int {
 	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
 }
 
-// summary returns the answer's wording in the event log.
+// summary returns the Chinese words by which the event log reports the answer: Said, or else its label or a default for its code.
 func (a Answer) summary() string {
 	if a.Said == "" && a.Label != "" {
 		return strings.TrimSuffix(a.Label, "…")
@@ -132,7 +132,7 @@ func (s *Stage) OfferedAnswers(vs Values) []Answer {
 	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
 }
 
-// Since returns the values that are new or changed compared with began.
+// Since returns the values of vs whose Is or Holders differ from those in the earlier values began, including new ones.
 func (vs Values) Since(began Values) Values {
 	return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool {
 		old := began.Get(v.Name)

@@ -273,7 +273,7 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 	return all
 }
 
-// Summarize summarises a path in Chinese by its unusual steps and its end.
+// Summarize describes the path w in Chinese: the form values that conditions read, the answers other than a stage's first, and the end.
 func (d *Definition) Summarize(w Way) string {
 	if k := d.Clock(w.Overdue); k != nil {
 		return "拖到「" + k.Title + "」过了还没有办"

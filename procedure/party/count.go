@@ -22,7 +22,7 @@ type tally struct {
 	field     string // the form field that pending or fault refers to
 }
 
-// electedMembers returns the elected names. If the street's ruling is Agree, a majority of those present suffices.
+// electedMembers returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those present suffices.
 func (f Form) electedMembers(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.countVotes(figures, f.Due)
 	if ruling == procedure.Agree {
@@ -99,7 +99,7 @@ func (c *counter) refuse(field, text string) bool {
 	return false
 }
 
-// countVote adds the result of one vote for the open seats to the tally, and reports whether the count can go on.
+// countVote adds one vote for the open seats to the tally; field is its form field. It returns false on a fault, failure or open tie.
 func (c *counter) countVote(field string, votes []Vote) bool {
 	e, sheet := c.election, c.countSheet(votes)
 	e.Seats = c.openSeats()
@@ -163,7 +163,7 @@ func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountShe
 	}
 }
 
-// countSecondVote counts the vote for the seats that the first has left open.
+// countSecondVote is countVote for c.More, the vote for seats left open. It refuses a candidate who already has a seat.
 func (c *counter) countSecondVote() bool {
 	for _, v := range c.More {
 		if indexOfName(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {

@@ -25,7 +25,7 @@ func (m Meeting) findDoubts() (found []string) {
 	return found
 }
 
-// checkDoubts adds a doubt about implausible counts, or only a warning if the form explains them.
+// checkDoubts adds a finding of the level Doubt if the counts are implausible, or only a warning if the form has an Explanation.
 func (k *checker) checkDoubts() {
 	found := strings.Join(k.form.findDoubts(), "；")
 	switch {

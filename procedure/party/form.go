@@ -70,7 +70,7 @@ type Facts struct {
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 }
 
-// RulingStage returns the stage Base, where the street rules if a majority of those present elects, and its task's subject.
+// RulingStage returns the stage Base and its task's subject. There the street rules whether a majority of those present is enough.
 func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 	stage = Base
 	if f.Due == 0 { // facts of an earlier release
@@ -88,7 +88,7 @@ func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 	return stage, fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
 }
 
-// Parse decodes a form strictly.
+// Parse decodes the JSON of a form, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // checker collects the findings on a form at a stage.
@@ -115,7 +115,7 @@ var rulesByStage = map[string]struct {
 	Session.Name:   {check: (*checker).checkSecretaryAndDeputies},
 }
 
-// Check validates a form at a stage; the empty stage is the filing.
+// Check returns the findings for f at a stage ("" is the filing), given the rule pack's figures and the case's state s.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date, s State) []procedure.Finding {
 	k := checker{form: f, figures: figures, today: today, state: s}
 	if check := rulesByStage[stage].check; check != nil {

@@ -55,7 +55,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// proposeVotes suggests one blank row for each candidate in the form field votes. It returns nil if the field has rows.
+// proposeVotes suggests one blank row for each candidate as the value of f.Votes. It returns nil if f.Votes has rows or nobody stands.
 func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	if len(f.Votes) > 0 || len(f.People) == 0 {
 		return nil
@@ -63,7 +63,7 @@ func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	return map[string]any{"votes": blankVotes(strokes.Sorted(f.People))}
 }
 
-// proposeRunoff suggests one blank row for each tied candidate in the form field again. It returns nil if the field has rows.
+// proposeRunoff suggests one blank row for each tied candidate as the value of f.Again. It returns nil if f.Again has rows.
 func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	if len(f.Again) > 0 {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// requireAllVotes blocks the first candidate whose votes are missing, and reports whether all are filled in.
+// requireAllVotes adds a blocking finding for the first candidate without a vote count, and reports whether all counts are filled in.
 func (k *checker) requireAllVotes() bool {
 	for _, list := range []struct {
 		field string
@@ -97,7 +97,7 @@ func (k *checker) checkSheetNames(t tally) {
 	}
 }
 
-// checkRunoff checks the vote among those whom the street's ruling has left tied.
+// checkRunoff checks and counts the tie-break vote that follows the street's ruling. It adds findings for errors, a new tie or the result.
 func (k *checker) checkRunoff() {
 	if !k.requireAllVotes() || !k.checkRunoffMeeting() {
 		return

@@ -2,7 +2,7 @@ package party
 
 import "gongzhi/procedure"
 
-// Notice returns the notice with the code what. WriteNotice adds the names when it is recorded.
+// Notice returns the notice with the code what, or the result notice if the code is unknown. WriteNotice adds the names later.
 func (f Facts) Notice(what string) procedure.Posted {
 	p := procedure.Posted{What: what, Title: f.Title + "：选举结果", Signed: f.Host, Text: "经党员大会选举、街道党工委批准，新一届党组织已经产生。"}
 	if what == NoticeCandidates {

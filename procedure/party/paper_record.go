@@ -56,7 +56,7 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 	return r, nil
 }
 
-// meetings returns the meeting that elected, and the later one that settled a tie.
+// meetings returns the members' meeting with its rounds of voting, followed by the later tie-break meeting if one was held.
 func (f Form) meetings() []electing.PartyMeeting {
 	round := func(title string, votes []Vote) []electing.PartyRound {
 		if len(votes) == 0 {

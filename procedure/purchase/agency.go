@@ -76,7 +76,7 @@ func (k *checker) checkAgency(own func(*checker)) {
 	}
 }
 
-// checkAgencyMandate checks the agency's terms and its agent's account, unless an agent wrote the form.
+// checkAgencyMandate checks the agency's details, mandate and fee, and the agent's account. It checks nothing if the user is an agent.
 func (k *checker) checkAgencyMandate() {
 	if !k.ByAgent {
 		k.checkAgencyTerms()
@@ -115,7 +115,7 @@ func (k *checker) checkAgencyTerms() {
 	}
 }
 
-// checkAgentAccount blocks an agent's name unless exactly one holder of the agent post has it. A missing name at most warns.
+// checkAgentAccount blocks the form's agent unless exactly one agent account has that name. If none is named, it warns if accounts exist.
 func (k *checker) checkAgentAccount() {
 	names := procedure.Map(k.Agents, func(p procedure.Person) string { return p.Name })
 	a := k.form.Agency

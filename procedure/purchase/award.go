@@ -22,7 +22,7 @@ func loadRule(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 	return rule, pack, err
 }
 
-// candidateAt returns the offer at a place of the ranking, from 1.
+// candidateAt returns the offer at a place of the ranking, from 1. It returns false if there is none or the offers cannot be ranked.
 func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	ranked, err := f.Ranked(rule)
 	if err != nil || place < 1 || place > len(ranked) {
@@ -66,8 +66,8 @@ func (r Refund) doubleRefundWarning(stage string) string {
 	return ""
 }
 
-// winningOffer returns the offer that a published result names. The recorded facts decide, so that a signed contract keeps its
-// supplier when a later release ranks differently.
+// winningOffer returns the offer that the published result a names; for a renewal, it returns renewedOffer. It uses the recorded winner,
+// not the ranking, so that a signed contract keeps its supplier when a later software release ranks differently.
 func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if f.IsRenewal() {
 		return f.renewedOffer()
@@ -92,7 +92,7 @@ func (i intake) loadOpenedOffers(ctx context.Context, r *Record) ([]purchasing.O
 	return i.OpenedOffers(ctx, r.Filed.Number, tender)
 }
 
-// codedFirmOf is firmOf with the credit code of the sealed offer where the form has none.
+// codedFirmOf returns the firm that made offer o. If the form has no credit code for it, the code comes from its online offer in sealed.
 func (f Form) codedFirmOf(o Offer, sealed []purchasing.OpenedOffer) identity.Firm {
 	firm := f.firmOf(o)
 	if at := firm.Find(onlineFirms(sealed)); firm.Code == "" && len(at) == 1 {

@@ -66,7 +66,7 @@ func (f Form) bidderLabel(b Bidder) string {
 
 func nameWithCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
 
-// offerByLabel returns the offer with an offerLabel, or an Offer with only that name if there is none.
+// offerByLabel returns the offer whose offerLabel equals label. If there is none, it returns an Offer with only Name set, to label.
 func (f Form) offerByLabel(label string) Offer {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == label }); i >= 0 {
 		return f.Offers[i]
@@ -101,7 +101,7 @@ func (k *checker) openingProposals() map[string]any {
 	return map[string]any{"bidders": k.biddersFromOnlineOffers()}
 }
 
-// deriveOpening runs completeBidders, and returns the fields to store: the changed bidders, and nil for earlier final prices.
+// deriveOpening completes the bidders in k.form. It returns the fields to store: the bidders if changed, and nils that clear final prices.
 func (k *checker) deriveOpening() map[string]any {
 	derived := map[string]any{"final_day": nil, "final_at": nil, "final_paper": nil, "final_round": nil, "final_record": nil}
 	if rows := k.completeBidders(); rows != nil {
@@ -180,7 +180,7 @@ func (k *checker) checkCreditCode(field string, firm identity.Firm) {
 	}
 }
 
-// findOnlineOffer returns the index of a firm's offer in k.Offered. It blocks an ambiguous or contradictory firm.
+// findOnlineOffer returns the index of firm's offer in k.Offered. It adds a blocking finding if several match, or one under another name.
 func (k *checker) findOnlineOffer(field string, firm identity.Firm) (index int, found bool) {
 	all := onlineFirms(k.Offered)
 	return k.requireSingleMatch(field, firm, all, firm.Find(all))

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// ChallengeDeadline returns the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
+// ChallengeDeadline returns the last day for a challenge (质疑) of the documents, a step or the result, or zero until one is possible.
 func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
 	from, begun := s.Days[Start]
 	if !begun {
@@ -54,8 +54,8 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	return day
 }
 
-// RefusedAnswers returns the answers that a stage must refuse now, with the reasons: signing after an unlawful result or an
-// unanswered timely 质疑 (the workflow waits only for those that signalled it), and renewing a failed contract.
+// RefusedAnswers returns the answers that a stage must refuse now, with the reasons. It refuses signing after an unlawful result or while
+// a timely 质疑 is unanswered, even one unknown to the workflow. It refuses renewing a contract that was terminated or failed.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
@@ -80,7 +80,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
-// refuseUnlawfulAward returns an error if the announced winner has no valid offer, or too few are valid, as old releases allowed.
+// refuseUnlawfulAward returns a refusal if the announced winner's offer is missing or void, or too few are valid. Old releases allowed it.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"

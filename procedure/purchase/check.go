@@ -55,7 +55,7 @@ type checker struct {
 	procedure.Findings
 }
 
-// blockOnRuleError adds err, if not nil, as a blocking finding, citing the local documents that set any of the figures.
+// blockOnRuleError adds err, if not nil, as a blocking finding. figures are rule pack keys; it cites the local documents that set them.
 func (k *checker) blockOnRuleError(field string, err error, figures ...string) {
 	if own, ok := errors.AsType[*rules.Error](k.Pack.Local.Annotate(err, figures...)); ok {
 		k.Block(own.Code, field, "%s", own.Text)
@@ -182,7 +182,7 @@ var prohibitedNatures = map[string]string{
 	"finance": "融资", "hiring": "招聘人员、劳务派遣、公益性岗位",
 }
 
-// checkNature blocks a purchase of anything that may not be bought as a service.
+// checkNature blocks the form if Nature, the kind of thing bought, is missing or may not be bought as a service (goods, hiring and so on).
 func (k *checker) checkNature() {
 	switch what, forbidden := prohibitedNatures[k.form.Nature]; {
 	case forbidden:

@@ -124,7 +124,7 @@ func (k *checker) requirePrices() bool {
 	return false
 }
 
-// checkOffers checks that each offer is from a qualified bidder at the recorded price, and reports whether none was blocked.
+// checkOffers checks each offer's bidder, price and claimed firm size, and warns of omitted bidders. It reports whether it blocked nothing.
 func (k *checker) checkOffers() bool {
 	f, before := k.form, len(k.Findings)
 	bidders := f.bidderFirms()

@@ -10,8 +10,8 @@ import (
 
 const lawContractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
 
-// checkTermAfterNotice blocks a service that does not begin after both notice and today, and warns if it begins before the planned
-// signing. chosen holds the days that the user has fixed, by step of the plan.
+// checkTermAfterNotice blocks a service that begins on or before today or the day notice, on which the purchase is announced. It warns if
+// the service begins before the planned signing. chosen holds the days that the user has fixed, by step of the plan.
 func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := k.form
 	notice = laterOf(notice, k.Today)
@@ -39,7 +39,7 @@ func (k *checker) resultProposals() map[string]any {
 	return withText(nil, "awardee.address", k.form.Sole.Address)
 }
 
-// checkResultNotice checks the winner's contact details, and asks for its declaration of size as an attachment.
+// checkResultNotice checks the winner's contact details, and reminds the user to attach the winner's small-firm declaration, if any.
 func (k *checker) checkResultNotice() {
 	f := k.form
 	k.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
@@ -104,7 +104,7 @@ func (k *checker) checkSignature() {
 	}
 }
 
-// checkSigningDay checks the date on the contract (today if empty) against the challenge period, holds and the term.
+// checkSigningDay blocks a contract date (default today) in the future, the challenge period or a suspension, or after the service begins.
 func (k *checker) checkSigningDay() {
 	f, day := k.form, cmp.Or(k.form.SignedOn, k.Today)
 	if day.After(k.Today) {
@@ -131,7 +131,7 @@ func (k *checker) checkSigningDay() {
 	}
 }
 
-// checkChangedTerm blocks a service term longer than announced, as suppliers priced its length, or postponed by a year or more.
+// checkChangedTerm blocks a service term that is longer than announced or starts a year or more late, and warns of a shorter one.
 func (k *checker) checkChangedTerm() {
 	f, announced := k.form, k.Stored
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {

@@ -70,8 +70,8 @@ func (k *checker) deriveInvitation() map[string]any {
 	return withText(k.deriveTerms(k.rule.ConsortiumLeast), "served", k.Served)
 }
 
-// deriveTerms normalises the closing hour in k.form, and returns it with the deduction for consortia that the notice publishes.
-// usualRate is that deduction where none was ever entered.
+// deriveTerms normalises the closing hour in k.form. It returns the fields to store: that hour, and the price deduction for consortia if
+// one applies and the form lacks it. usualRate is the deduction to use if the stored form has none either.
 func (k *checker) deriveTerms(usualRate int64) map[string]any {
 	if hour, ok := parseHour(k.form.OpenAt); ok {
 		k.form.OpenAt = hour
@@ -191,7 +191,7 @@ func (k *checker) checkRestart() {
 	k.checkCommonTerms()
 }
 
-// loadBook sets c.Book to the contract's ledger state, with c.TerminatedOn and the verdicts on the part that is being accepted.
+// loadBook sets c.Book to the contract's ledger state, c.TerminatedOn to its end, and c.Accepted to the verdicts on the first unpaid part.
 func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
 		return err

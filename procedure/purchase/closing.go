@@ -28,7 +28,7 @@ func parseHour(typed string) (hour string, ok bool) {
 	return fmt.Sprintf("%02d:%02d", h, minute), h < 24 && minute < 60
 }
 
-// atHour returns the moment of an hour on a day. Without an hour it is the start of the day.
+// atHour returns the time of day hour, such as "9:30", on day in Beijing time. An empty or unreadable hour gives the start of the day.
 func atHour(day calendar.Date, hour string) time.Time {
 	hour, _ = parseHour(hour)
 	t, err := time.Parse("15:04", hour)

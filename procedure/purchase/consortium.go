@@ -21,7 +21,7 @@ func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members)
 
 func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
-// consentingFirms returns the bidder and the members that signed its agreement. Merely being named in one excludes no firm.
+// consentingFirms returns the bidder and the members that signed its consortium agreement. Only these count as taking part in the bid.
 func (b Bidder) consentingFirms() []identity.Firm {
 	all := []identity.Firm{b.firm()}
 	for _, m := range b.Members {
@@ -159,7 +159,7 @@ func (b Bidder) withLead() Bidder {
 	return b
 }
 
-// isSecondBid reports whether b is a further, paper bid: its members differ from sealed's, which another row of its firm matches.
+// isSecondBid reports whether b is a firm's extra paper bid: b's members differ from the online offer sealed, and another row's match it.
 func (k *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(k.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
@@ -247,7 +247,7 @@ func (k *checker) exclusionReason(row int) string {
 	return f.reserveExclusion(b)
 }
 
-// checkQualification blocks qualifying a bidder whom the law excludes. In a purchase for small firms it warns of a missing credit code.
+// checkQualification blocks qualifying k.form.Bidders[row] if the law excludes it. If only small firms may bid, it queries a missing code.
 func (k *checker) checkQualification(row int) {
 	b := k.withOnlineOffer(k.form.Bidders[row])
 	switch why := k.exclusionReason(row); {

@@ -33,7 +33,7 @@ func (f Form) changeQuotes(need string) bool {
 	return was != "" && strings.Contains(strings.Join(strings.Fields(need), ""), was)
 }
 
-// correctsOtherLot reports whether a correction is about the need of some lot, but not of lot n, from 1.
+// correctsOtherLot reports whether the corrected wording occurs in another lot's requirements, not in the shared ones or lot n's (from 1).
 func (f Form) correctsOtherLot(n int) bool {
 	return !f.changeQuotes(f.Need) && !f.changeQuotes(f.Lots[n-1].Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) })
 }

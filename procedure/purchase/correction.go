@@ -28,8 +28,8 @@ func NewCorrectionStage(segment string, asks []string, after string, during ...s
 		Amends: &procedure.Amendment{During: during, Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
 }
 
-// SettleCorrections decides by the ledger corrections that the case has not recorded. For the correction stage it returns their
-// text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
+// SettleCorrections checks a stage against the ledger corrections that the case has not recorded yet. For the correction stage it returns
+// their text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
 	for _, c := range purchasing.UnrecordedCorrections(book, h) {
@@ -46,7 +46,7 @@ func SettleCorrections(h procedure.History, stage string, book *purchasing.Contr
 	return nil
 }
 
-// TakenOver reports whether the case has recorded m as assessed, accepted and paid, and has passed termination and final account.
+// TakenOver returns separate flags for what the case has recorded: m's assessment, acceptance and payment, a termination, a final account.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {

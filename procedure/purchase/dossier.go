@@ -118,7 +118,7 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	return nil
 }
 
-// voidMark returns the text printed on a void award or contract, or "". It words the end of a round as an upheld challenge.
+// voidMark returns the text printed on a void award or contract, or "". If the round's end voided it, the text blames an upheld challenge.
 func voidMark(v Voiding) string {
 	if v.Cause == roundEnded {
 		v.Cause = remedyUpheld
@@ -198,7 +198,7 @@ func (b *dossierBuilder) withScoring(f Form) Form {
 	return f
 }
 
-// readOffers returns the online offers of o's round; nil if the form has all codes and prices, or if an offer is damaged.
+// readOffers returns the online offers of o's round. It returns nil if o.form has every bidder's code and price, or an offer is unreadable.
 func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purchasing.OpenedOffer, error) {
 	bidders := o.form.Bidders
 	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
@@ -263,7 +263,7 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o actWithForm) error
 	return nil
 }
 
-// winningBid returns the winner's row of s as a dossier's bid at the price of won; only name, code and price if s has no such row.
+// winningBid returns the dossier's bid for the winning offer won, at its price, with the details from the evaluation table s if it has any.
 func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}

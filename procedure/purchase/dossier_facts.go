@@ -59,8 +59,8 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 	return b
 }
 
-// evaluationFacts returns the evaluation for the dossier. blank is true for a draft without offers, in which no qualified bidder
-// is marked invalid.
+// evaluationFacts converts the form's report and the evaluation table s to the dossier's evaluation. blank says that the report is a draft
+// without offers; neither the qualified bidders nor the round are then marked as failed.
 func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}

@@ -21,7 +21,7 @@ type Finals struct {
 	Now    time.Time
 }
 
-// nextRound returns the number of the round that a call for final prices changes or opens.
+// nextRound returns the round, from 1, to which a new call for final prices applies: the last one while it is sealed, otherwise a new one.
 func (f Finals) nextRound() int {
 	if f.Sealed {
 		return len(f.Rounds)
@@ -144,7 +144,7 @@ func (k *checker) offerInReport(bidder int) (Offer, bool) {
 	return Offer{}, false
 }
 
-// checkFinalPrices compares the report with the submitted final prices, and reports whether nothing was blocked.
+// checkFinalPrices blocks the report while final prices are sealed or if it contradicts them. It reports whether it blocked nothing.
 func (k *checker) checkFinalPrices() bool {
 	const code = "purchase.final_price"
 	if len(k.Finals.Rounds) == 0 {

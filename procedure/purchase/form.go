@@ -18,7 +18,7 @@ type Form struct {
 	Need        string        `json:"need"`
 	From        calendar.Date `json:"from,omitzero"`
 	Until       calendar.Date `json:"until,omitzero"`
-	Steady      bool          `json:"steady,omitempty"`
+	Steady      bool          `json:"steady,omitempty"` // content, funding and price are stable, so the term may exceed a year
 	Budget      int64         `json:"budget"`
 	BudgetLine  string        `json:"budget_line"`
 	Channel     rules.Channel `json:"channel"`
@@ -60,7 +60,7 @@ type NeedSurvey struct {
 	Qualifications string        `json:"qualifications,omitempty"` // beyond those of the law
 	Survey         calendar.Date `json:"survey,omitzero"`
 	Asked          []string      `json:"asked,omitempty"`
-	Heard          string        `json:"heard,omitempty"`
+	Heard          string        `json:"heard,omitempty"` // which of the comments received were adopted
 }
 
 // Solicitation has the fields of the stage Invitation, beside ScoringRules.
@@ -166,7 +166,7 @@ type Facts struct {
 	RenewsAfter calendar.Date `json:"renews_after,omitzero"`
 }
 
-// Parse decodes a form strictly.
+// Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts extracts from the form the facts that the workflow decides on. street is the buyer's name, which signs the notices.
@@ -211,12 +211,12 @@ func (f Form) countValid() int64 {
 	return int64(len(f.selectOffers(func(o Offer) bool { return !o.Void })))
 }
 
-// hasFailed reports whether too few offers are valid for an award (废标). Below the limit no law sets a minimum of valid quotes.
+// hasFailed reports whether too few offers are valid for an award (废标). Below the procurement limit, one valid quote is enough.
 func (f Form) hasFailed(rule rules.PurchaseRule, pack rules.Pack) bool {
 	return f.countValid() == 0 || UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil
 }
 
-// checkEnoughSuppliers returns an error if passed suppliers are too few for the purchase to continue.
+// checkEnoughSuppliers returns an error if passed, the number of qualified bidders or valid offers, is too low to continue the purchase.
 func (f Form) checkEnoughSuppliers(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:

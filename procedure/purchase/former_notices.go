@@ -44,7 +44,7 @@ func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 	return &facts
 }
 
-// formerWinner returns the offer that the text of a result names, or else the one at its place in the ranking.
+// formerWinner finds the winner of a result that an old release recorded: the offer that its text names, or else the one ranked at a.Place.
 func (f Form) formerWinner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.noticeNamesWinner(a.Note, o) }); i >= 0 {
 		return f.Offers[i], true
@@ -74,7 +74,7 @@ func (f Form) noticeNamesWinner(body string, o Offer) bool {
 	return strings.HasPrefix(rest, rules.Yuan(o.Price)+" 元") && f.firmOf(o).Same(named)
 }
 
-// fieldOf returns the value of the last line of a body that begins with a name and a colon.
+// fieldOf returns the text after "name：" in the last line of body that begins so, or "". It does not search the first line.
 func fieldOf(body, name string) string {
 	at := strings.LastIndex(body, "\n"+name+"：")
 	if at < 0 {

@@ -71,7 +71,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, nil
 }
 
-// listEarlier implements ListEarlier.
+// listEarlier returns the other purchases of the filer's unit and those merged into it, small ones and contracts included. See ListEarlier.
 func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, units, err := i.claimAndListPurchases(ctx, who)
 	if err != nil {
@@ -90,8 +90,8 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 	return all, nil
 }
 
-// claimAndListPurchases calls purchasing.ClaimBuyer, which orders concurrent filings. It returns the other open and completed
-// purchases of the filer's unit and the units merged into it, and all those units. Lots count instead of their parent.
+// claimAndListPurchases returns the other open and completed purchases of the filer's unit and the units merged into it, and those units.
+// It lists a divided purchase's lots instead of the purchase. It calls purchasing.ClaimBuyer, so concurrent filings wait for each other.
 func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err

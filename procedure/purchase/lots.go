@@ -153,7 +153,7 @@ func (k *checker) checkLot(n int, lot Lot) bool {
 	return true
 }
 
-// trimSteps trims a schedule: a divided purchase's steps end when offers close, and a lot does not publish the intention again.
+// trimSteps drops a divided purchase's steps after offers close, and a lot's intention step unless done has it. It modifies steps in place.
 func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
 	if last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open }); len(f.Lots) > 0 && last >= 0 {
 		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（以后的日程见各采购包）"

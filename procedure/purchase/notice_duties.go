@@ -46,7 +46,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 	return duties, nil
 }
 
-// nextInvitation returns the day of the first invitation after a notice, as the designated medium has it; zero: there is none.
+// nextInvitation returns the day of the first invitation later than the notice after: as in placed, or else as recorded. Zero if none.
 func (s State) nextInvitation(after Publication, placed map[string]calendar.Date) calendar.Date {
 	for _, n := range s.Notices {
 		if n.Index > after.Index && n.What == NoticeStart {
@@ -56,8 +56,8 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 	return calendar.Date{}
 }
 
-// recountPeriod recounts the period that a notice starts from the day it appeared in the designated medium. short reports that
-// later steps cut the period short, or that it is still running. text is empty if the notice starts no period.
+// recountPeriod recounts the legal period that p starts, from p's day in the designated medium (placed), and explains the result in text.
+// short is true if the period was cut short or must still be waited for. text is empty if p starts no period.
 func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map[string]calendar.Date) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	f, s := n.form, n.state

@@ -14,8 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// checkNoticeFields checks the fields that only an invitation and its corrections need. Older clients do not send them, so a
-// missing one is a warning; one that is half filled in is blocked.
+// checkNoticeFields checks the contact, the place and the single-source details that an invitation or its correction publishes. Older
+// clients do not send these fields, so it only warns of a missing one; it blocks one that is half filled in or too long.
 func (k *checker) checkNoticeFields() {
 	f := k.form
 	k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)

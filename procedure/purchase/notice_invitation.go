@@ -191,7 +191,7 @@ func (n *notice) writeCorrection() (err error) {
 	return nil
 }
 
-// changesSince returns a row with the old and one with the new wording for each published term that differs from the form was.
+// changesSince compares f's published terms with those of was, an earlier form. It returns an "old" and a "new" row for each that differs.
 func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
 		{"截止和开启时间", was.closingInBeijingTime(), f.closingInBeijingTime()},

@@ -120,7 +120,7 @@ func (a Agency) lines() blocks.Body {
 	return blocks.Join(Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
 }
 
-// awardWord is the official word for winning: a tender has its own.
+// awardWord returns the official word for winning: 中标 in a tender, otherwise 成交.
 func (f Form) awardWord() string {
 	if f.Channel == rules.Tender {
 		return "中标"

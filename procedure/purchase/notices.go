@@ -103,7 +103,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 
-// voidReason returns the sentence that says why the case was ended early or its round has failed (政府采购法第三十六条).
+// voidReason returns the sentence that says why the case was ended early or its round has failed (政府采购法第三十六条), or "" if neither.
 func (f Form) voidReason(s State) string {
 	if s.Closing != nil {
 		return AbortReason("采购", *s.Closing)
@@ -117,7 +117,7 @@ func (f Form) voidReason(s State) string {
 	}[s.Setback]
 }
 
-// AbortReason says why a purchase or a call (what) was ended early, with the reason that the person gave.
+// AbortReason returns a notice's sentence on why a case was ended early, with the user's note. what names the case's kind, such as 采购.
 func AbortReason(what string, c procedure.Closing) string {
 	switch o := c.Outcome; {
 	case o.State == procedure.Withdrawn || o.State == procedure.Cancelled:

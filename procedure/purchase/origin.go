@@ -32,7 +32,7 @@ const (
 	RenewalKey = "renewal-%d" // the number of the attempt
 )
 
-// lotOf is the number of the lot that a child's key names; 0: the child is no lot.
+// lotOf returns the lot number in a child case's key, such as 2 for "lot-2", or 0 if the child is not a lot.
 func lotOf(key string) (n int) {
 	_, _ = fmt.Sscanf(key, LotKey, &n)
 	return n

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Outcomes returns a firm's own published results, by the number of the invitation in State.Tenders, from 1.
+// Outcomes returns how firm fared in each round in which it bid and whose end is published, keyed by position in State.Tenders, from 1.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil {

@@ -17,7 +17,7 @@ type PaymentTerms struct {
 	Bond      int64 `json:"performance_bond,omitempty"`
 }
 
-// contractParts returns what is paid when: the advance, and each part less its share of the advance.
+// contractParts returns the payment schedule: the advance, due counted from the signing day signed, and each part less its share of it.
 func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPart) {
 	var price int64
 	for _, p := range f.Parts {

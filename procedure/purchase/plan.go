@@ -20,8 +20,8 @@ type Draft struct {
 	Chosen map[string]calendar.Date
 }
 
-// MakePlan computes a purchase's schedule from its first day. The figures are those of the rule pack; a running case passes its own with
-// Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the figures.
+// MakePlan computes a purchase's schedule from d.Start with the pack's figures; a running case passes its own with Pack.WithValues.
+// It refuses an unknown method, an invalid date, a chosen day for a step whose day cannot be chosen, and a pack without the figures.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
 	if d.Channel.Label() == "" {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。", string(d.Channel))
@@ -86,7 +86,7 @@ func (k *planner) scheduleSteps() {
 	}
 }
 
-// scheduleStep computes the day of one step. there is false while the step that it is counted from has not happened.
+// scheduleStep computes the day of one step. there is false if the step it counts from has no day, or if it is an event yet to happen.
 func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
 	if r.deadline.figure != "" {

@@ -121,7 +121,7 @@ func (f Form) rankingText(rule rules.PurchaseRule, ranked []rules.Scored) string
 	return strings.Join(lines, "\n")
 }
 
-// meanPoints divides the sum points among n members; nil if points is no number or n is 0.
+// meanPoints returns points, the decimal sum of n committee members' marks, divided by n. It returns nil if points is malformed or n is 0.
 func meanPoints(points string, n int) *big.Rat {
 	if !decimal.MatchString(points) || n == 0 {
 		return nil

@@ -31,9 +31,9 @@ func (f Form) asBought(number string) rules.Bought {
 		Approved: rules.NamesApproval(f.Approval)}
 }
 
-// RecheckTotal warns with the total of own, which is up for approval, and the buyer's other purchases of that item and year, if
-// any. It blocks instead if own is a below-limit purchase that reaches the limit together with those of listPreceding.
-// It calls purchasing.ClaimBuyer.
+// RecheckTotal adds own, the purchase under approval, to the buyer's other purchases of that item and year, and returns a warning with the
+// total; nil if there are no others. The finding blocks if own uses the below-limit method but reaches the procurement limit together with
+// the purchases that take precedence (listPreceding). It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
 	i := intake{r}
 	started, err := i.Events(ctx, filed.Number, 0, 1)
@@ -79,8 +79,8 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	return procedure.Findings{finding}, nil
 }
 
-// ListOwn is ListEarlier without the units merged into the filer's. What was lawful for each of two buyers stays so after a
-// merger.
+// ListOwn returns the other purchases of the filer's unit. Unlike ListEarlier it omits the units merged into that unit, because what was
+// lawful for each of two buyers stays so after a merger.
 func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{readsWithoutMerges{r}}.listEarlier(ctx, who)
 }
@@ -117,8 +117,8 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed ti
 	return preceding, nil
 }
 
-// isApproved reports whether a purchase has had its last approval. Which that is in a small purchase depends on its tier, so it is known
-// by what follows: the display, the signing or the acceptance.
+// isApproved reports whether a purchase has had its last approval. A small purchase, whose last approver depends on its tier, counts as
+// approved once it has been displayed or has reached signing or acceptance.
 func isApproved(h procedure.History) bool {
 	reviewed := slices.ContainsFunc(h.Exits, func(e procedure.StageExit) bool {
 		return e.Answer == procedure.Agree && (e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)

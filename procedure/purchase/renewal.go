@@ -48,7 +48,7 @@ var (
 		}}
 )
 
-// RenewalSignature is Signature in a renewal, which has no notice to count from and no other candidate.
+// RenewalSignature returns the Signature stage as a renewal uses it: it has no deadline, and declining to sign ends the case.
 func RenewalSignature() procedure.Stage {
 	s := Signature
 	s.Basis, s.Within, s.Clock = newBasis("本平台设定：在下一年度的服务开始以前签订", "D"), nil, ""
@@ -200,7 +200,7 @@ func (k *checker) checkRenewalPeriod() {
 	}
 }
 
-// checkRenewalContract checks that a renewal is signed after its budget is confirmed, within that and the awarded price.
+// checkRenewalContract checks a renewal's period, that it is not signed before funding, and that its price is within budget and award.
 func (k *checker) checkRenewalContract() {
 	f := k.form
 	o, found := f.renewedOffer()
@@ -220,7 +220,7 @@ func (k *checker) checkRenewalContract() {
 	}
 }
 
-// loadPreviousYear loads, for a renewal, the last day of the previous contract.
+// loadPreviousYear sets c.PreviousUntil to the last day of the previous contract if the case is a renewal.
 func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsRenewal() {
 		return nil
@@ -233,8 +233,8 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 	return nil
 }
 
-// refuseRenewal refuses the first answer of s, which renews, if the case's contract was terminated or failed its last acceptance.
-// The message recommends the second answer.
+// refuseRenewal returns a refusal of the first option of s, which renews, if the contract of case number was terminated or failed its last
+// acceptance; otherwise nil. The message recommends the second option.
 func (i intake) refuseRenewal(ctx context.Context, number string, s procedure.Stage) (map[procedure.Answer]*procedure.Error, error) {
 	r, err := i.requireRecord(ctx, number)
 	if err != nil {

@@ -21,7 +21,7 @@ const (
 	KeptOpen  Reserve = "open"  // nothing: for a reason
 )
 
-// isReserved reports whether a share is reserved for small firms. An old form without Reserve is so if it has no price deduction.
+// isReserved reports whether a share is reserved for small firms. An old form without Reserve counts as reserved if its Deduction is 0.
 func (f Form) isReserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0

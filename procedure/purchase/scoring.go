@@ -31,7 +31,7 @@ func (f Form) hasOwnScoring() bool {
 	return f.isCompetitive() && (f.Deduction != 0 || f.Reserve == KeptWhole || f.Reserve == KeptPart)
 }
 
-// withDefaultScoring is the form with the scoring rules of a notice that states none.
+// withDefaultScoring returns f with its scoring rules replaced by the rule pack's defaults, which apply if a notice states none.
 func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form {
 	f.Weight, f.Deduction, f.Criteria = pack.Figures["price_weight"].Value, 0, nil
 	if f.Reserve == KeptOpen {
@@ -188,7 +188,7 @@ func (k *checker) checkLateScoring() {
 	}
 }
 
-// rescore ranks the valid offers by the scoring rules under. It scales the non-price marks to the points that these allow.
+// rescore ranks the valid offers by other scoring rules than the form's, given in under. It scales the non-price marks to fit these rules.
 func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Scored, error) {
 	own := f.scoring(rule)
 	valid := f.selectOffers(func(o Offer) bool { return !o.Void })

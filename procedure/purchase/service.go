@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases returns the purchases of claimAndListPurchases, which count towards the yearly total that reveals a split purchase.
+// Purchases returns the buyer's other open and completed purchases, for the yearly total of an item. It calls purchasing.ClaimBuyer.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.claimAndListPurchases(ctx, who)
 	return all, err
@@ -38,7 +38,7 @@ func (f Form) milestonesOfPart(b *purchasing.ContractBook, part int) (in []purch
 	return in
 }
 
-// partOf is the part of the contract to which a milestone belongs, from 1.
+// partOf returns the number, from 1, of the first contract part that ends on or after m's due day, or else of the last part.
 func (f Form) partOf(m purchasing.BookedMilestone) int {
 	if i := slices.IndexFunc(f.Parts, func(p Part) bool { return !m.Due.After(p.Day) }); i >= 0 {
 		return i + 1

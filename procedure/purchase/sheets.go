@@ -15,7 +15,7 @@ import (
 // emptyMark holds the place of a mark that is not entered yet.
 const emptyMark = "_"
 
-// criteria returns the published criteria or, if there are none, a single one worth rest hundredths of a point.
+// criteria returns the form's non-price criteria. If it has none and rest is positive, it returns one criterion worth rest/100 points.
 func (f Form) criteria(rest int64) []rules.Criterion {
 	all := ReadCriteria(f.Criteria)
 	if len(all) == 0 && rest > 0 {
@@ -24,7 +24,7 @@ func (f Form) criteria(rest int64) []rules.Criterion {
 	return all
 }
 
-// ReadCriteria converts the lines of a score table for package rules.
+// ReadCriteria converts the lines of a score table to rules.Criterion values, whose maximum is in hundredths of a point.
 func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 	for _, c := range lines {
 		all = append(all, rules.Criterion{Name: c.Name, Most: c.Most * 100, Objective: c.Objective})
@@ -32,7 +32,7 @@ func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 	return all
 }
 
-// ReadSheets parses the marks. It refuses text that is not a number (rules.CodeScoreSheet).
+// ReadSheets parses the marks and totals into hundredths of a point. It refuses an unfinished sheet, and text that is not a number.
 func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {

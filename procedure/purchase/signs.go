@@ -11,8 +11,8 @@ import (
 // CodeSign is the code of findings on signs of collusion.
 const CodeSign = "purchase.sign"
 
-// CheckSigns warns of each sign of collusion without the committee's decision and reason. Where collusion was found, it blocks
-// the report unless at least two of the named bidders are excluded. strike is the advice on how to exclude a bidder.
+// CheckSigns warns of each sign of collusion that lacks the committee's decision or reason. If the committee found collusion, it
+// blocks the report unless at least two of the named bidders are excluded. strike is the advice on how to exclude a bidder.
 func CheckSigns(signs []purchasing.Sign, s purchasing.Standings, strike string) (found procedure.Findings) {
 	for _, sign := range signs {
 		out := 0

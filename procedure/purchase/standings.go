@@ -73,7 +73,7 @@ func (k *checker) standings() purchasing.Standings {
 	return s
 }
 
-// standingRow is a bidder's row without its points.
+// standingRow returns b's row of the evaluation table with its identity, prices and status, but without marks, scores or rank.
 func (k *checker) standingRow(b Bidder) purchasing.Standing {
 	f, known := k.form, k.withOnlineOffer(b)
 	row := purchasing.Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: purchasing.BidValid, FirstPrice: known.Price,
@@ -145,7 +145,7 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 	return means
 }
 
-// AddScores adds to s the price score of each valid offer, and the total of those that have a mean.
+// AddScores sets each valid offer's evaluated price and price score in s, and its total if means (non-price scores by label) has it.
 func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Offer, means map[string]*big.Rat) {
 	known, complete := map[string]*big.Rat{}, map[string]bool{}
 	for _, o := range valid {

@@ -35,8 +35,7 @@ type State struct {
 
 	Publications []Publication
 	Results      []Announcement
-	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted reports that a contract was
-	// signed on it.
+	// Announced is the day of the result that no later notice voided, or zero. Contracted reports that its contract was signed.
 	Announced  calendar.Date
 	Contracted bool
 	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of an earlier winner.
@@ -45,8 +44,7 @@ type State struct {
 	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
 	heldSince    calendar.Date
 
-	// SignableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has
-	// cancelled it.
+	// SignableFrom is the day on which signing with the present winner was first asked for; zero if never, or if a remedy cancelled it.
 	SignableFrom calendar.Date
 	Signings     []Signing
 
@@ -179,7 +177,7 @@ func Fold(events []procedure.Event) (State, error) {
 	return s, err
 }
 
-// Result returns the last result, whether it stands or not. It is zero if there is none.
+// Result returns the last published award, even if it has been voided. It returns the zero value if none was published.
 func (s State) Result() Announcement {
 	if len(s.Results) == 0 {
 		return Announcement{}
@@ -292,7 +290,7 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	}
 }
 
-// addAnswer applies an answer to the result notice, a community's opinion or a call for final prices, and ignores all others.
+// addAnswer updates the state with an answer given at the stage Notice, Opinion or FinalCall. It ignores the answers of other stages.
 func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	switch {
 	case a.Stage == Notice.Name:
@@ -361,7 +359,7 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	return nil
 }
 
-// addVersion appends p, an invitation or correction published at stage, to the current round's Versions. It also sets p.Repeats.
+// addVersion adds p, an invitation or correction at stage, to the round's Versions. It sets s.ScoringPublished, s.Documents and p.Repeats.
 func (s *State) addVersion(p *Publication, stage procedure.Stage) {
 	round := s.currentRound()
 	round.Versions = append(round.Versions, p.PostedNotice)
@@ -391,7 +389,7 @@ func (s *State) endRound(day calendar.Date) {
 	}
 }
 
-// voidResult marks the result that stands as void, with the contract on it and their notices.
+// voidResult marks all results, signings and their notices as void on day for cause. Those that are already void keep their cause.
 func (s *State) voidResult(day calendar.Date, cause string) {
 	mark := func(v *Voiding) { *v = cmp.Or(*v, Voiding{day, cause}) }
 	for i := range s.Results {

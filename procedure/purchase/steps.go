@@ -41,7 +41,7 @@ const (
 type legalPeriod struct {
 	figure, from string
 	counting
-	when string // it holds only when this has happened; empty: always
+	when string // the key of the step that must have happened for the period to apply; empty if it always applies
 }
 
 // stepRule defines one step of the plan.

@@ -30,7 +30,7 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	return t
 }
 
-// Registration returns the kind and form of the case that registers a supplier's letter.
+// Registration returns the kind and form of the case for a supplier's letter: a 询问 for a question, otherwise a 质疑 with "holds" set.
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

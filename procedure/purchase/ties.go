@@ -21,7 +21,7 @@ const (
 
 var tieBreakTitles = map[TieBreak]string{ByDocuments: "按采购文件规定的办法", ByLot: "随机抽取", ByMerit: "按技术指标优劣", ByMeritLot: "技术指标也相同，随机抽取"}
 
-// tieRule returns the ways in which a channel may break a tie, and the rule in words.
+// tieRule returns the ways of breaking a tie that procurement method c allows, and the rule in Chinese with its legal source.
 func tieRule(c rules.Channel) (allowed []TieBreak, text string) {
 	switch c {
 	case rules.Tender:
@@ -55,7 +55,7 @@ func (f Form) tiedLabels(rule rules.PurchaseRule) []string {
 	return slices.Concat(rules.Tied(ranked)...)
 }
 
-// checkTies requires an order for equal offers, found in a way that the channel allows.
+// checkTies blocks ties that remain in ranked, the ranking after breakTies. Any tie also requires an allowed method and a note.
 func (k *checker) checkTies(ranked []rules.Scored) {
 	f := k.form
 	tied := f.tiedLabels(k.rule)

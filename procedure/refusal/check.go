@@ -55,8 +55,8 @@ func futureStartText(item rules.Item, today calendar.Date) string {
 	return ""
 }
 
-// Normalized returns the form with a missing reason and date filled in, and with a reason that the list contradicts replaced. The reason is
-// empty if the user must choose another.
+// Normalized returns f with today as a missing date. SuggestReason's result replaces an empty reason, Negative if there is a list, and
+// OffList for prohibited work. OffList for listed work is cleared. An empty reason in the result means that the user must choose.
 func (f Form) Normalized(items []rules.Item, today calendar.Date) Form {
 	found := SuggestReason(items, f.Matter)
 	switch {

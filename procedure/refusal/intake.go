@@ -44,8 +44,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, nil
 }
 
-// loadItems returns the items in force for the filer's community, or nil in a district without a list. elsewhere are those that the matter
-// matches but that were admitted for other communities.
+// loadItems returns the list items in force for the filer's community, or nil in a district without a list. Items that match matter,
+// the description of the refused work, but were admitted only for other communities are returned separately, in elsewhere.
 func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter string, today calendar.Date) (items, elsewhere []rules.Item, err error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if !list.Brought || err != nil {
@@ -62,7 +62,7 @@ func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter strin
 	return items, elsewhere, err
 }
 
-// File returns the filing, which holds the text of the receipt, and the title of a refusal.
+// File builds the filing of a refusal, with the text of its receipt, and returns it with the case's title. It stores nothing.
 func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit, form.Department)
 	if err != nil {

@@ -18,11 +18,12 @@ const (
 	maxWords   = 20
 )
 
+// isInvalidKeyword reports whether w is blank, contains a line break or is longer than 40 characters.
 func isInvalidKeyword(w string) bool {
 	return strings.TrimSpace(w) == "" || strings.ContainsAny(w, "\r\n") || utf8.RuneCountInString(w) > 40
 }
 
-// DefaultKeywords returns the changed item's keywords on the current list if its title is unchanged, or else keywords from the title.
+// DefaultKeywords returns the keywords that c's item has on list. If it is new, retitled or has none, they are derived from its title.
 func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string {
 	i := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 	if c.Op != "add" && i >= 0 && list[i].Title == c.Item.Title && len(list[i].Keywords) > 0 {
@@ -31,7 +32,7 @@ func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string
 	return rules.Keywords(c.Item.Title)
 }
 
-// WithKeywords returns the form with DefaultKeywords for each added or changed item without any, which only its title would find.
+// WithKeywords returns a copy of f in which each added or changed item without keywords has its DefaultKeywords.
 func (f Form) WithKeywords(list []procedure.ListItem) Form {
 	f.Changes = slices.Clone(f.Changes)
 	for i, c := range f.Changes {

@@ -43,7 +43,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	return filing, form.Title, err
 }
 
-// Publishes previews how a case will change the current list.
+// Publishes previews the changes that a case will make to the current task list. The preview is empty if there is no such case.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {

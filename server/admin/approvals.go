@@ -55,7 +55,7 @@ func (s *Service) findGuardedPost(ctx context.Context, posts []record.Post, role
 	return nil, nil
 }
 
-// dutiesOf returns the rows of the appointment to which p belongs: p alone, or all duties of its custom post.
+// dutiesOf returns the rows of p's appointment: p alone or, for a custom post, all rows in among with p's post, user, unit and end.
 func dutiesOf(p record.Post, among []record.Post) []record.Post {
 	if p.Custom == "" {
 		return []record.Post{p}
@@ -118,14 +118,14 @@ func describeTerm(p record.Post) (string, error) {
 	return from.Long() + "起，至 " + to.Long(), err
 }
 
-// proposeAccountChange stores the change w to u's account or post p for a second person's approval; label is its title.
+// proposeAccountChange stores the change w, to u's account or to u's post p, for a second person's approval. label titles the proposal.
 func (s *Service) proposeAccountChange(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
 	w.User = u.ID
 	return s.propose(ctx, p, ops.Proposal{ID: rand.Text(), Label: label, Details: "同意以前请先向本人核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
 }
 
-// propose stores p as the caller's pending proposal in the area of the post about. w is the change to make once it is approved.
+// propose stores p as the caller's pending proposal for the unit of about, the post concerned. w is the change to make on approval.
 func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
 	unit, err := s.Reader.Unit(ctx, about.Unit) // not the cache: an import may have just created it
 	if err != nil {
@@ -140,8 +140,8 @@ func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal
 	return s.Proposals.Propose(ctx, p)
 }
 
-// requireUnguardedDuties refuses to change the duties of a custom post if its holders would gain or lose a role that needs a second
-// person. The administrator must then appoint to another post, or end the appointments one by one.
+// requireUnguardedDuties refuses new duties for the custom post c if a current holder in an area with separated duties would gain one of
+// protectedRoles, lose one of overseers, or is the caller and gains any role. Such changes need a second person, one holder at a time.
 func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPost, duties []procedure.Role) error {
 	added := slices.DeleteFunc(slices.Clone(duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
 	gives := slices.ContainsFunc(added, func(r procedure.Role) bool { return slices.Contains(protectedRoles, r) })

@@ -109,7 +109,7 @@ func (s *Service) verifyAuditLog(ctx context.Context, _ *rest.None) (*rest.Reply
 	return rest.Answer(cases.VerificationOf(found)), err
 }
 
-// ownSignIns lists the successful and failed sign-ins of the caller's account.
+// ownSignIns lists the latest successful and failed sign-ins of the caller's account, at most signInsShown.
 func (s *Service) ownSignIns(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.AuditEntry], error) {
 	page, err := s.Audit.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditSignIn, Of: access.From(ctx).User.ID, Limit: signInsShown})
 	return rest.Answer(page.Items), err

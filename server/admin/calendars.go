@@ -18,6 +18,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// listCalendars returns the current calendar's version and each loaded year's holiday table, with its validation error if it has one.
 func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[Calendars], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -85,7 +86,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), err
 }
 
-// checkYear gives the holiday table in.Body the next version if it has none, validates it, and refuses a year other than in.Year.
+// prepareYearTable gives the holiday table in.Body the next version if it has none, validates it, and refuses a year other than in.Year.
 func checkYear(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)

@@ -70,8 +70,8 @@ func (s *Service) getUserContact(ctx context.Context, in *rest.IDPath) (*rest.Re
 	return rest.Answer(UserContact{Contact: all[u.ID]}), err
 }
 
-// changeContact updates a user's phone, mail address and workplace account. A workplace account that needs a second person is only
-// proposed. Replacing one ends the user's sessions.
+// changeContact updates a user's phone, mail address and workplace account. Changing the workplace account requires re-authentication,
+// and is only proposed if it needs a second person. Replacing or removing a workplace account ends the user's sessions.
 func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInput]) (*rest.Reply[UserContact], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -135,8 +135,8 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	return post, s.Auth.RequireProof(ctx)
 }
 
-// findWorkplaceApprovalPost returns the post of u that makes a change of u's workplace account need a second person, or nil. If u
-// is the caller, that is the active post, and allowed is false in an area that has no administrator, operator and auditor yet.
+// findWorkplaceApprovalPost returns the protected post because of which a second person must confirm u's new workplace account, or nil.
+// If u is the caller, it returns the active post; allowed is then false while the area lacks its three officers (三员) to confirm it.
 func (s *Service) findWorkplaceApprovalPost(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
 		allowed, err = s.areDutiesSeparatedAt(ctx, who.Active.Unit)
@@ -192,7 +192,7 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 	return list, nil
 }
 
-// bindsExisting reports whether an import sets a workplace account on an existing account.
+// setsWorkplaceOfExistingUser reports whether the import sets or proposes a workplace account for a user whom it does not create.
 func (v StaffReport) bindsExisting(change record.Staffing) bool {
 	return slices.ContainsFunc(v.Contacts, func(c StaffContact) bool {
 		return c.After.Workplace != "" && !slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })

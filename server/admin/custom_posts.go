@@ -116,8 +116,8 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(v), err
 }
 
-// validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an invalid post,
-// and a title that another custom post of the same owner, or of a unit above the administrator's area, already has.
+// validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an invalid post. It also
+// refuses a title that another custom post has, if that post has the same owner or is owned by a unit above the administrator's area.
 func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
 	c, invalid := staff.CheckCustomPost(c)
 	if invalid != nil {
@@ -147,7 +147,7 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
-// changeCustomPost updates a custom post for all holders. It refuses to change a set level, or duties that need a second person.
+// changeCustomPost updates a custom post for all holders. It refuses to alter a level once set, or a duty that needs a second person.
 func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {

@@ -73,7 +73,8 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }
 
-// checkBinding refuses to bind login to u if SSO is off, u is disabled, or login is unprintable or taken. "" needs a binding to remove.
+// checkBinding refuses to bind the SSO login to u if SSO is off, u is disabled, or login is unprintable or belongs to another account.
+// An empty login asks to remove u's binding, which is refused if u has none.
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:
@@ -92,7 +93,7 @@ func (s *Service) checkBinding(ctx context.Context, u record.User, login string)
 	return s.checkLoginFree(ctx, u, login)
 }
 
-// checkLoginFree refuses a login that matches another account, by a binding or by its name.
+// checkLoginFree refuses an SSO login that is bound to an account other than u, or that is the name of another enabled, unbound account.
 func (s *Service) checkLoginFree(ctx context.Context, u record.User, login string) error {
 	other, err := s.Auth.Logins.AssignedUser(ctx, login)
 	switch {

@@ -28,8 +28,8 @@ const verificationAdvice = "新建和导入的账号可以直接审批、会签�
 	"重置过的账号，要同重置的人或者他新建、重置的另一个账号会签的，也要先核实。" +
 	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
 
-// savePost stores a post that needs no approval. The first holder of each separated role in an area is marked as trusted, unless the area
-// contains a district that has its own three officers.
+// savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor of area, the account
+// is also marked as trusted there, unless the area contains a district that already has its own three officers.
 func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
 	if !slices.Contains(procedure.SeparatedRoles(), p.Role) {
 		return s.People.SavePost(ctx, p)

@@ -63,8 +63,8 @@ func (s *Service) findUserInArea(ctx context.Context, login string) (record.User
 	return users[0], nil
 }
 
-// findChangeableUser returns an account in the administrator's area. It refuses one that also has posts outside the area, where an
-// administrator who sets its password could act.
+// findChangeableUser returns an account in the administrator's area. It refuses an account that also has a post outside the area,
+// because the administrator could set its password and then act in that post.
 func (s *Service) findChangeableUser(ctx context.Context, login string) (record.User, error) {
 	who := access.From(ctx)
 	u, err := s.findUserInArea(ctx, login)
@@ -96,8 +96,8 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
 
-// changeUser renames, disables or enables an account, or resets its password. A change that needs a second person is only proposed,
-// and cannot be combined with another.
+// changeUser renames, disables or enables an account, or resets its password, which requires re-authentication. It refuses to disable
+// the caller. A change that needs a second person is only proposed, and cannot be combined with another change.
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -257,8 +257,8 @@ func personViews(users []record.User) []Person {
 	return views
 }
 
-// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions. For the holder of a
-// protected post it only stores a proposal.
+// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions. It requires
+// re-authentication. For the holder of a protected post it only stores a proposal.
 func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {

@@ -72,8 +72,8 @@ func asInvalidPack(err error) error {
 	return err
 }
 
-// findPinnedCases returns the running cases that were filed with figures other than those in changed, the new packs by ID. It
-// compares only the newest 200 running cases that use these packs; more reports that there are older ones.
+// findPinnedCases returns the running cases that keep a figure whose value differs in changed, which maps pack IDs to the new packs. It
+// ignores figures that a new pack lacks. It compares only the newest 200 running cases of these packs; more reports that older ones exist.
 func (s *Service) findPinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
 	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
 	packs := map[procedure.Kind]string{}

@@ -38,7 +38,8 @@ type administeredDistrict struct {
 
 func (d administeredDistrict) inForce() record.RuleVersion { return d.versions[0] }
 
-// findDistrictRules returns a district of the session's area ("": the first) with its newest rule versions, down to an empty version 0.
+// findDistrictRules returns the administered district with code, or the first one if code is empty, with its newest rule versions.
+// If the whole history fits, it ends with an empty version 0, which stands for the rules before any change.
 func (s *Service) findDistrictRules(ctx context.Context, code string) (d administeredDistrict, err error) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -154,7 +155,7 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 	return names, nil
 }
 
-// checkRules returns the problems of a district's new choices, and what they would change. Nothing is stored.
+// checkRules previews a district's draft rules: their problems, their changes and the running cases concerned. Nothing is stored.
 func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*rest.Reply[RulePreview], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
@@ -200,15 +201,15 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	return rest.Answer(v), err
 }
 
-// proposeRules proposes a district's next rules to a second person. It runs attemptRuleProposal under the claim that it declares.
+// proposeRules proposes a district's next rules to a second person. It repeats attemptRuleProposal after a concurrent proposal.
 func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
 		return s.attemptRuleProposal(ctx, in)
 	})
 }
 
-// attemptRuleProposal validates new choices, claims the district's rules and stores the proposal. It refuses a stale base version,
-// unchanged rules and a second pending proposal.
+// attemptRuleProposal validates a district's new rules, declares a claim (optimistic lock) and stores the proposal. It refuses a stale
+// base version, unchanged rules, a blank reason and a second pending proposal.
 func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
@@ -252,7 +253,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	return s.getDistrictRules(ctx, &rulesInput{District: d.Code})
 }
 
-// validateChoices returns all objections to a district's choices as one refusal, or nil.
+// validateChoices checks the province, budget level and figures that a district has chosen, and returns all problems as one refusal.
 func validateChoices(d rules.District) error {
 	objections, err := d.Check()
 	if err != nil || len(objections) == 0 {

@@ -176,7 +176,7 @@ type ruleFileInput struct {
 	Version  int    `query:"version" minimum:"0" doc:"absent: the one in force"`
 }
 
-// packsOf returns all packs as they apply under a district's choices.
+// packsOf returns the views of the rule packs that a district can adapt, with each figure's inherited value and its value under d.
 func packsOf(d rules.District) ([]RulePack, error) {
 	var list []RulePack
 	for _, id := range rules.DistrictPacks() {
@@ -215,7 +215,7 @@ func ruleValueOf(f rules.Figure, layer string) RuleValue {
 		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory}
 }
 
-// changesBetween lists what differs between two sets of choices: the province, the level, and each figure whose value or source does.
+// changesBetween lists how two versions of a district's rules differ in province, budget level, and the value or source of each figure.
 func changesBetween(old, next rules.District) ([]RuleChange, error) {
 	changes := []RuleChange{}
 	if old.Province != next.Province {

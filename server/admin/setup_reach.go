@@ -17,8 +17,7 @@ type Unreached struct {
 	Why  string `json:"why"`
 }
 
-// channelsItem returns the setup item that lists the external channels, and the holders of posts whom none of them notifies of a new
-// task.
+// channelsItem returns the setup item that lists the external channels, and the post holders whom no such channel tells of new tasks.
 func (s *Service) channelsItem(ctx context.Context, district record.Unit, users []record.User) (SetupItem, error) {
 	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
 		Text: "只有站内消息：不登录的人收不到提醒。", Steps: []string{

@@ -82,8 +82,9 @@ func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	return rest.Answer(v), err
 }
 
-// importStaff stores an uploaded table's units, accounts and posts, and proposes what needs a second person. It refuses a table with
-// errors, or one that differs from the checked report. The response holds the new passwords, so it is not stored for a retry.
+// importStaff stores an uploaded table's units, accounts, contacts and posts, and proposes what needs a second person. It refuses a
+// table that has errors or open questions, or differs from the checked report. Setting an existing user's workplace account requires
+// re-authentication. The response holds the new passwords, so it is not stored for a retry.
 func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, change, err := s.readStaff(ctx, in)
 	switch {
@@ -138,8 +139,7 @@ func FirstPasswords(change *record.Staffing) (passwords map[string]string, err e
 	return passwords, nil
 }
 
-// firstPasswordText returns an initial password that is easy to type from paper: four groups, without the letters that
-// look like digits.
+// firstPasswordText returns a random initial password that is easy to type from paper: four groups of four characters, without l and o.
 func firstPasswordText() string {
 	t := strings.NewReplacer("l", "8", "o", "9").Replace(strings.ToLower(rand.Text()))
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]

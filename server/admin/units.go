@@ -49,8 +49,8 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
-// Place validates in and returns it as an unsaved unit with its path and district in the tree units. It refuses a code that is
-// taken, a blank name, and a parent that is unknown, disabled or of the wrong level.
+// Place returns in as an unsaved unit, with its path and district in the tree units. It refuses a code that is taken, a blank name,
+// an unknown or disabled parent, a district or city inside a district, and a community outside any district.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
 		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
@@ -104,7 +104,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{Name: in.Body.Name, Disabled: in.Body.Disabled})
 }
 
-// checkEnabledParents refuses a change that would leave an enabled unit below a disabled one.
+// checkEnabledParents refuses the changed unit u if it is disabled but has an enabled child, or is enabled but has a disabled parent.
 func checkEnabledParents(u record.Unit, units []record.Unit) error {
 	for _, other := range units {
 		switch {

@@ -13,8 +13,7 @@ func (s *Service) auditSignIn(ctx context.Context, who *access.Principal) error 
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: who.User.ID, Name: who.User.Name})
 }
 
-// auditFailedSignIn writes a failed sign-in to the audit log. An unknown login is left out, because it may be a mistyped
-// password.
+// auditFailedSignIn writes a failed sign-in to the audit log. The entry does not name an unknown login, which may be a mistyped password.
 func (s *Service) auditFailedSignIn(ctx context.Context, u record.User) error {
 	d := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败", Thing: u.ID, Name: u.Name, Area: record.Everywhere}
 	if u.ID == "" {

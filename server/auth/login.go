@@ -178,22 +178,21 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 	return s.describeSession(ctx, who)
 }
 
-// attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or password hash is
-// stored.
+// attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or password hash is stored.
 func attemptKey(login, addr, hash string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s:%s:%s", len(login), login, addr, hash))
 	return hex.EncodeToString(sum[:])
 }
 
-// Throttle counts one attempt at an action from an address (empty: from anywhere). It returns false once limit attempts have been made
-// without a gap of pause between two of them.
+// Throttle counts one attempt at an action from an address (empty: from anywhere), and reports whether it is among the first limit
+// attempts. The count starts again once no attempt has been counted for the duration pause.
 func (s *Service) Throttle(ctx context.Context, action, address string, pause time.Duration, limit int) (allowed bool, err error) {
 	n, _, err := s.Logins.CountLoginAttempt(ctx, attemptKey(action, address, ""), s.Clock.Engine(), pause, limit)
 	return n > 0, err
 }
 
-// IsPassword reports whether password matches hash, and counts the attempt against login; during a lockout it returns a refusal.
-// A right password resets the counters, and an attempt whose password could not be checked is not counted.
+// IsPassword reports whether password matches hash, and counts the attempt against login. It delays repeated attempts, and returns a
+// refusal during a lockout. A right password resets the counters, and an attempt whose password could not be checked is not counted.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
 	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
 	if err := s.countAttempt(ctx, account, pair, math.MaxInt32); err != nil {
@@ -209,8 +208,8 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-// countAttempt counts a sign-in attempt under two counter keys: account, and pair (account and address). It refuses after
-// maxAttempts on pair or limit on account, and delays the request once account has more than slowAfter attempts.
+// countAttempt counts a sign-in attempt under two keys: account, and pair (the account at one address). It returns a lockout refusal once
+// pair has maxAttempts attempts or account has limit attempts. It sleeps before returning if account has more than slowAfter attempts.
 func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
 	n, last, err := s.Logins.CountLoginAttempt(ctx, pair, now, LockFor, maxAttempts)
@@ -259,7 +258,7 @@ func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) 
 	return &rest.Done{}, SignOut(ctx)
 }
 
-// requirePassword refuses with a message unless password is the user's current one.
+// requirePassword refuses with message unless password is the user's current one. A wrong password counts towards the lockout.
 func (s *Service) requirePassword(ctx context.Context, user, password, message string) error {
 	_, hash, err := s.Reader.UserByLogin(ctx, user)
 	if err != nil {

@@ -35,8 +35,8 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 	return rest.Answer(me), nil
 }
 
-// menuOf merges the menus of all of a user's posts. An entry that only a later post has is inserted after its predecessor in that post's
-// menu.
+// menuOf returns the keys of the console's menu entries for all of a user's posts, without duplicates. An entry that only a later post
+// has is inserted after the entry that precedes it in that post's menu.
 func (s *Service) menuOf(who *access.Principal) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {

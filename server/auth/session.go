@@ -50,6 +50,7 @@ type (
 // Unattended is the header that marks background requests, which do not keep a session alive.
 const Unattended = "X-Gongzhi-Unattended"
 
+// newSessionManager returns a session manager whose cookie is called name. secure limits the cookie to TLS.
 func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
 	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}

@@ -28,11 +28,9 @@ func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string,
 	return nil
 }
 
-// CheckSession reports whether the request has a valid session that StartSession started with key, and records its use. It destroys a
-// session that is too old, was unused for idle, or was started with another password.
-//
-// lookUp returns the current password fingerprint of an account. An empty one, or a refusal, means that the account may no longer be
-// signed in.
+// CheckSession reports whether the request has a valid session that StartSession started with key, and records its use unless this is a
+// background request. It destroys a session that is too old, was unused for idle, or was started with another password. lookUp returns
+// an account's current password fingerprint; if that is empty, or lookUp returns a refusal, the session is destroyed too.
 func (s *Service) CheckSession(ctx context.Context, key string, idle time.Duration, lookUp func(id string) (fingerprint string, err error)) (bool, error) {
 	m := sessionManager(ctx)
 	id := m.GetString(ctx, key)

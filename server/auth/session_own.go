@@ -141,6 +141,7 @@ var (
 	}
 )
 
+// describeBrowser returns the operating system and browser that a User-Agent header names, in Chinese words for the list of sessions.
 func describeBrowser(agent string) string {
 	named := func(list [][2]string) string {
 		if i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) }); i >= 0 {

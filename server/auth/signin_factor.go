@@ -21,7 +21,7 @@ var (
 	errFactorLost = procedure.Conflictf("factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
 )
 
-// checkSecondFactor checks the code of a user who has a second factor. Other users pass.
+// checkSecondFactor verifies and consumes the code of a user who has a second factor, and refuses an empty code. Other users pass.
 func (s *Service) checkSecondFactor(ctx context.Context, user, code string) error {
 	f, err := s.Logins.Factor(ctx, user)
 	if err != nil || !f.On() {
@@ -33,7 +33,7 @@ func (s *Service) checkSecondFactor(ctx context.Context, user, code string) erro
 	return s.acceptCode(ctx, user, f, code)
 }
 
-// acceptCode verifies and consumes a TOTP code or a recovery code. Wrong TOTP codes count towards the lockout.
+// acceptCode verifies and consumes a TOTP or recovery code. Wrong TOTP codes count towards the lockout. It refuses all codes if f.Lost.
 func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, code string) error {
 	if f.Lost {
 		return errFactorLost

@@ -69,7 +69,7 @@ func (s *Service) reauthenticate(ctx context.Context, in *rest.Body[ProofInput])
 	return &rest.Done{}, nil
 }
 
-// asInvalidCode turns a wrong code into a 422, because a 401 would sign the user out of the console.
+// asInvalidCode turns errCodeWrong into a 422, because its 401 would sign the user out of the console. Other errors stay unchanged.
 func asInvalidCode(err error) error {
 	if errors.Is(err, errCodeWrong) {
 		return procedure.Invalidf("factor.code", "%s", errCodeWrong.Detail)

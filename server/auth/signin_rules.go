@@ -117,7 +117,7 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	return err
 }
 
-// isFormerPassword returns how many previous passwords the sign-in rules forbid, and whether password is one of the user's.
+// isFormerPassword returns n, how many former passwords the sign-in rules forbid, and whether password is among the user's last n.
 func (s *Service) isFormerPassword(ctx context.Context, user, password string) (int, bool, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil || r.Former == 0 {

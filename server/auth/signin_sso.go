@@ -70,8 +70,8 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 	return rest.Answer(offer), nil
 }
 
-// newSSOAttempt builds the request to the identity provider for a browser's secret, or refuses if SSO is off or HTTP is insecure.
-// If the rules require re-authentication, the request makes the provider prompt the user, because a sign-in counts as one.
+// newSSOAttempt builds the sign-in request to the identity provider for a browser's secret. It refuses if SSO is off or HTTP is insecure.
+// If the sign-in rules require re-authentication, the provider must prompt the user again, since RequireProof accepts a recent sign-in.
 func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, procedure.ErrNotFound
@@ -145,7 +145,7 @@ func (s *Service) withUserAsAuditActor(ctx context.Context, u record.User) conte
 	return record.WithAuditActor(ctx, self)
 }
 
-// authenticateSSO completes the provider's redirect, and starts a pending session for the authenticated account.
+// authenticateSSO redeems the provider's code, finds or binds the account, and starts a pending session. It audits a failed attempt.
 func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	a, err := s.newSSOAttempt(ctx, in.Secret)
 	if err != nil {
@@ -169,8 +169,8 @@ func (s *Service) auditFailedSSO(ctx context.Context) error {
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
 }
 
-// findOrBindAccount returns the ID of the account bound to an SSO identity. On a first sign-in it finds the account by login, or
-// creates it if who.Welcome is set, and binds it; it then refuses an account that is missing or disabled.
+// findOrBindAccount returns the ID of the account bound to an SSO identity. On a first sign-in it finds the account by login and binds
+// it, or refuses if that account is disabled. A missing account is created if who.Welcome is set, and is otherwise a refusal.
 func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (string, error) {
 	bound, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {

@@ -18,8 +18,8 @@ func FoldLogin(login string) string {
 	}, login)
 }
 
-// findAccountByLogin returns the account for a login at the identity provider: the one to which an administrator has bound the login, or
-// else the account of the same name, unless another login is bound to that account.
+// accountIDForLogin returns the ID of the account to which an administrator has bound an SSO login, or else the folded login itself,
+// whose account may not exist. In that case it refuses a login that is no valid account name, or whose account is bound to another login.
 func (s *Service) findAccountByLogin(ctx context.Context, login string) (string, error) {
 	folded := FoldLogin(login)
 	if user, err := s.Logins.AssignedUser(ctx, folded); err != nil || user != "" {

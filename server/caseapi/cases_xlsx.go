@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// casesXLSX returns the filtered case list, of at most cases.MaxExported cases, as an Excel workbook.
+// casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
 func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, error) {
 	f := s.caseFilter(*in)
 	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
@@ -63,6 +63,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 
 func formatMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
+// describeNextHolder returns the name of whoever must act next on c, followed by the number of other open tasks, if any.
 func describeNextHolder(c record.Case) string {
 	if c.OpenTasks > 1 {
 		return fmt.Sprintf("%s（另有 %d 项待办）", c.NextWho, c.OpenTasks-1)
@@ -87,7 +88,7 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 	return cardTitles[c.Card]
 }
 
-// describeFilter returns a line for each condition that is set.
+// describeFilter returns a line of Chinese text for each condition that is set in f. kind is the procedure that f selects, if any.
 func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[string]record.Unit) (lines []string) {
 	add := func(name, value string) {
 		if value != "" {

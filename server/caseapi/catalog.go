@@ -69,7 +69,8 @@ func decidingPosts(p procedure.Procedure) []string {
 	return titles
 }
 
-// getProcedure returns a procedure under the rules of the caller's district, with its form's layout. Another district's is not found.
+// getProcedure returns a procedure with its form's layout, under the rules of the caller's district. A procedure that belongs to
+// another district is reported as not found.
 func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
 	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
 	near := func(in *access.Principal) bool {

@@ -46,8 +46,8 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	return rest.Answer(CaseDays{Line: truncateAtEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
 
-// truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached. It appends the end, with the case's
-// note on what remains to be done.
+// truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached, and appends a mark for the end.
+// That mark's Risk says what remains to be done; the text comes from the copy (抄送) that the system sent on the closing day.
 func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
 	end := cases.DayMark{DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)}, State: "done"}
 	for _, told := range copies {

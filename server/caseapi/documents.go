@@ -99,6 +99,7 @@ func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Repl
 	return rest.Answer(list), nil
 }
 
+// fillDocuments fills the template of a kind of document with the data of the chosen cases, and returns the documents as one file.
 func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*document.File, error) {
 	filter := map[string]string{}
 	for _, pair := range in.Filter {
@@ -132,7 +133,7 @@ func streamWord(file *document.File, err error) (*rest.Stream, error) {
 	return streamDocument(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
 }
 
-// streamDocument returns a response with one extra header, set to value, whose body write produces. If write fails, the
+// streamDocument returns a response of mediaType that sets header to value and calls write to produce the body. If write fails, the
 // connection is aborted, so that a partial document cannot be taken for the whole.
 func streamDocument(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
 	return &rest.Stream{Body: func(hc huma.Context) {

@@ -164,8 +164,8 @@ func (s *Service) buildFormAndEventFiles(ctx context.Context, export cases.Expor
 // oneLine collapses whitespace, so that user input cannot forge a line of the file.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// addAttachmentFiles adds a case's attachments to the spool, and its notices, their authors' names and an index to files. It numbers
-// the files, because a file name could not be blacked out, and returns archive.ErrTooLarge beyond archive.MaxBytes.
+// addAttachmentFiles writes a case's attachments to the spool. To files it adds the notices, the authors' names and an index. It names
+// each file by a number, because a file name could not be blacked out. It returns archive.ErrTooLarge beyond archive.MaxBytes.
 func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {

@@ -31,6 +31,7 @@ func newSpool() (*spool, error) {
 	return &spool{File: f, attachments: map[string]archive.Attachment{}}, nil
 }
 
+// add appends content to the temporary file, and registers a reader for it in s.attachments under name.
 func (s *spool) add(name string, content []byte) error {
 	start, size := s.size, int64(len(content))
 	if _, err := s.Write(content); err != nil {

@@ -28,8 +28,7 @@ type NewDraft struct {
 	Files []string        `json:"files" maxItems:"50" required:"false"`
 }
 
-// DraftSave is a request to update a draft. Version is the version that was
-// read (optimistic locking).
+// DraftSave is a request to update a draft. Version is the version that was read (optimistic locking).
 type DraftSave struct {
 	Version int64           `json:"version" minimum:"1"`
 	Title   string          `json:"title" maxLength:"200"`

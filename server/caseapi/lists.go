@@ -88,7 +88,7 @@ func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedur
 	return hits, nil
 }
 
-// askList answers whether a piece of work may be asked of a community.
+// askList answers "yes", "no" or "ask" (a person must judge) to whether the district's task list lets a community be given the work in.Q.
 func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[ListAnswer], error) {
 	hits, err := s.findListHits(ctx, in)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	return rest.Answer(a), err
 }
 
-// withStartDay adds the earliest start day of hits to a's text and turns "yes" into "ask", if that day is after today.
+// withStartDay returns a unchanged unless all items of hits start after today. It then names the first day, and turns "yes" into "ask".
 func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	var starts []string
 	for _, h := range hits {
@@ -141,8 +141,8 @@ func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) L
 	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
 }
 
-// restrictToCommunities returns yes if the work of hits was admitted for the caller's community or, for a caller outside a
-// community, for all communities of the district. Otherwise it returns an "ask" answer that names the admitted communities.
+// restrictToCommunities returns the answer yes unchanged, unless the work of hits was admitted only for other communities than the
+// caller's. It then returns an "ask" answer that names up to five of them. A caller outside a community stands for all in the district.
 func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
 	units := access.From(ctx).Units()
 	var bound []string
@@ -179,8 +179,8 @@ func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hi
 	return yes, nil
 }
 
-// listAnswer derives from the matching items whether work may be asked of a community. One negative item outweighs all others, and a duty
-// permits only the work that it describes.
+// listAnswer derives from the matching list items whether the work in question may be asked of a community. A prohibited item gives "no",
+// a similar one "ask". Otherwise a duty or assistance item gives "yes" if it describes that work, and anything else gives "ask".
 func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	on := func(kind string) bool {
 		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// previewCaseList returns what the list of community work and its notice will say once an open case is published.
+// previewCaseList returns how an open case will change the task list and what the notice will say; it is empty for any other case.
 func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

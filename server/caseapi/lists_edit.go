@@ -52,8 +52,8 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	return s.publishList(ctx, current, why, own)
 }
 
-// requireListKeeper refuses a caller who may not change a district's list: one of another district, or one who holds the role only
-// in a street that has joined the district, if the district has its own holder. verb names the action in the refusal.
+// requireListKeeper refuses a caller from outside district. It also refuses a caller whose post is left over in a street that has joined
+// the district, if the district has its own holder of that role. It does not check the role itself. verb names the action in the refusal.
 func (s *Service) requireListKeeper(ctx context.Context, district, verb string) error {
 	who := access.From(ctx)
 	if who.District != district {

@@ -134,7 +134,8 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	return s.publishList(ctx, current, why, r.Items)
 }
 
-// publishList stores the items own, plus those that cases admitted, as the version after current. It refuses an unchanged list.
+// publishList stores the list version after current: the items in own, plus those that cases admitted. why is the reason for the
+// notice. It refuses an unchanged list, and returns the new version without its items.
 func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
 	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {

@@ -24,7 +24,7 @@ func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Repl
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
 }
 
-// getNotice returns a notice with its public link. After its display only those who see its case may read it.
+// getNotice returns a notice with its public link. Once its display period is over, only users who see its case may read it.
 func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[cases.NoticeView], error) {
 	n, err := s.Reader.Notice(ctx, in.ID)
 	if err != nil {
@@ -50,7 +50,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	return rest.Answer(views[0]), nil
 }
 
-// fillNotice renders a notice that the session may read as a document.
+// fillNotice renders a notice as a printable document. It refuses a notice that the session may not read.
 func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.File, error) {
 	n, err := s.getNotice(ctx, in)
 	if err != nil {

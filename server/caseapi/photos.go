@@ -97,7 +97,7 @@ func (e exif) erase() {
 	}
 }
 
-// takeRange returns a range of the data and subtracts its size from the budget. It returns nil if the range exceeds the data or the budget.
+// takeRange returns size bytes from offset at and deducts them from e.budget, or nil if they exceed the budget or the data's bounds.
 func (e exif) takeRange(at, size int64) []byte {
 	if at < 8 || at+size > int64(len(e.data)) || size > int64(*e.budget) {
 		return nil

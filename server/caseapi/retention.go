@@ -10,8 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// RetentionView shows the retention periods (保存期限) of the personal data on
-// a case's roll, and of its form's private fields.
+// RetentionView shows the retention periods (保存期限) of the personal data on a case's roll, and of its form's private fields.
 type RetentionView struct {
 	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll, and no private field that is ever erased"`
 	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
@@ -26,8 +25,7 @@ type RetainedPart struct {
 	Erased   bool          `json:"erased"`
 }
 
-// HoldInput places or releases a legal hold, which keeps a roll beyond its
-// retention periods.
+// HoldInput places or releases a legal hold, which keeps a roll beyond its retention periods.
 type HoldInput struct {
 	Held bool   `json:"held"`
 	Why  string `json:"why" maxLength:"500"`

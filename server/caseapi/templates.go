@@ -82,7 +82,7 @@ type templateUploadInput struct {
 	}]
 }
 
-// findAdministeredDistricts returns the session's districts and the one with code ("": the first). It refuses any other code.
+// findAdministeredDistricts returns all districts that the caller administers, and the one with code (empty: the first), or not found.
 func (s *Service) findAdministeredDistricts(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -244,7 +244,7 @@ func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Re
 	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
 }
 
-// addVersion stores file as the template in force, with an audit entry titled what. The zero file restores the built-in one.
+// addVersion stores file as the template's next version and audits it under the title what. An empty file restores the built-in template.
 func (s *Service) addVersion(ctx context.Context, t districtTemplate, what string, file rest.FormFile) (*rest.Reply[document.TemplateVersion], error) {
 	old := t.versions.InForce(t.kind.Key, time.Time{})
 	v := document.TemplateVersion{District: t.district.Code, Kind: t.kind.Key, Version: old.Version + 1, Name: file.Name, By: access.From(ctx).User.Name, At: s.Clock.Now()}

@@ -148,7 +148,7 @@ func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[Connecti
 	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
-// applyChange validates and stores a connection's settings, with an audit entry titled what. Only a new secret is returned.
+// applyChange validates and stores a connection's settings; what titles the audit entry. The reply has the signing secret only if new.
 func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
 	c, err := s.changedConnection(ctx, old, change)
 	if err != nil {
@@ -177,6 +177,7 @@ func (s *Service) deleteConnection(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))
 }
 
+// sendTestMessage sends a test message to a connection's URL. A failed call is reported in the reply, not as an error.
 func (s *Service) sendTestMessage(ctx context.Context, in *rest.IDPath) (*rest.Reply[ConnectionTrial], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {

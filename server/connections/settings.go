@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// changedConnection validates change and returns old with it applied, with a new signing secret if one is needed or requested.
-// An unchanged URL or account is not checked again, so that a connection which has stopped working can still be disabled.
+// changedConnection validates change and returns old with it applied. It creates a signing secret if needed or requested; an empty URL
+// clears secret and token. An unchanged URL or account is not checked again, so that a broken connection can still be disabled.
 func (s *Service) changedConnection(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
 	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled

@@ -20,13 +20,13 @@ const (
 type checkResult struct {
 	digest       string
 	flaws        []flow.Flaw // found by flow.Check; if there are any, paths is empty
-	unlawful     []flow.Flaw
+	unlawful     []flow.Flaw // the violations of law that flow.CheckLaw found
 	paths        []flow.Way
 	descriptions []string // the paths in words
 	steps        int
 }
 
-// checkDefinition checks d by itself, and lists its paths if it has no flaws. Paths of over maxSteps steps in all are a flaw.
+// checkDefinition checks d's structure and size (maxSteps). If both pass, it lists d's paths and legal violations. digest is the cache key.
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.Check(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
@@ -69,8 +69,7 @@ type checkCache struct {
 	results []*checkResult
 }
 
-// check returns the result for a definition, from the cache if possible. A check that has begun is finished and cached, even if its
-// request ends.
+// check returns checkDefinition's result for d, from the cache if possible. A check that has begun is finished and cached even if ctx ends.
 func (cs *checkCache) check(ctx context.Context, d *flow.Definition) (*checkResult, error) {
 	digest := flow.Digest(d.Text())
 	c := cs.find(digest)

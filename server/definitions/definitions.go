@@ -236,7 +236,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	return rest.Answer(view), nil
 }
 
-// diffDefinitions returns the changes from before to text. A nil before stands for text's template; without one it returns nil.
+// diffDefinitions returns the changes from before to text. If before is nil it compares with text's template, or returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
 		return nil

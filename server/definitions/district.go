@@ -68,7 +68,7 @@ func (s *Service) withPostTitles(ctx context.Context, d loadedDefinition) (*flow
 	return &text, err
 }
 
-// staffFindings checks the units, posts and people that a valid definition names against the district's staff.
+// staffFindings checks the units, posts and people that d names against roster, the district's staff. d must have passed flow.Check.
 func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
 	units := access.From(ctx).Units()
 	text, err := s.withPostTitles(ctx, d)

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// parseDefinitionFile parses a definition from text, or from saved, a file's bytes in UTF-8, UTF-16 or GBK. It refuses both at once.
+// parseDefinitionFile parses a definition from text, or from saved (file bytes in UTF-8, UTF-16 or GBK). Giving both is an error.
 func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 	if len(saved) == 0 {
 		return flow.Read([]byte(text))

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// checkLinkedProcedures checks a draft against its child and parent procedures. Sample applicants are taken from posts.
+// checkLinkedProcedures checks that a draft can open its child cases and that its parents can still open it. posts supplies test filers.
 func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {

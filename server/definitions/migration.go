@@ -117,7 +117,7 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
-// reviewMigration approves or declines a proposed migration. Its proposer may only decline it.
+// reviewMigration declines a proposed migration, or approves it so that continueMigration can move its cases. The proposer cannot approve.
 func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[MigrationView], error) {
 	d, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {

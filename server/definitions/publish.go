@@ -107,7 +107,7 @@ type findings struct {
 	rehearsalKey    string   // what their rehearsal depends on: the text, and which posts anybody holds
 }
 
-// collectFindings checks a definition by itself, and then against its district's staff, connections and other procedures.
+// collectFindings checks a definition by itself and, if that finds no flaw, against its district's staff, connections and other procedures.
 func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (findings, error) {
 	proof, err := s.checks.check(ctx, d.text)
 	if err != nil {
@@ -153,7 +153,7 @@ func (s *Service) loadRoster(ctx context.Context, district string) (*vacancy.Ros
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
-// rehearseDraft starts or joins the background rehearsal of a draft's paths, and returns its progress after at most within.
+// rehearseDraft starts or joins the background rehearsal of a draft's paths, waits up to the duration within, and returns the progress.
 // It refuses if there is no draft, if the draft has a flaw, or if a path cannot be simulated.
 func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
@@ -191,8 +191,7 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revi
 	return rest.ReplyOf(s.rehearseDraft(ctx, d, pollTime))
 }
 
-// requireRehearsedDraft refuses a draft unless its rehearsal passes. It waits as long as the request may take, so that a client need not
-// poll.
+// requireRehearsedDraft starts or joins a draft's rehearsal, waits while the request may last, and refuses unless the rehearsal has passed.
 func (s *Service) requireRehearsedDraft(ctx context.Context, d loadedDefinition) error {
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {

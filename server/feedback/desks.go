@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// deskOf returns the group that a post answers feedback for (its desk: administrators or oversight), or "". A user who has an
-// administrator's post in all never answers for oversight, which takes the complaints about administrators.
+// deskOf returns the desk at which post answers feedback: administrators, oversight, or "" for none. all lists everybody's posts. An
+// oversight post yields "" if its holder is also an administrator, because oversight takes the complaints about administrators.
 func deskOf(post record.Post, all []record.Post) record.FeedbackDesk {
 	administers := slices.ContainsFunc(all, func(p record.Post) bool { return p.User == post.User && p.Role == procedure.Admin })
 	switch {
@@ -46,7 +46,7 @@ func (r roster) covers(p record.Post, f record.Feedback) bool {
 	return deskOf(p, r.posts) == f.Desk && access.InArea(r.units[f.Unit], r.areaPathOf(p))
 }
 
-// readers returns one post of each user who may read and answer the feedback: those of its district first, then those of the city.
+// readers returns one post per user who may read and answer f, the district's before the city's. It omits f's writer and the user f.About.
 func (r roster) readers(f record.Feedback) (found []record.Post) {
 	nearestFirst := slices.SortedStableFunc(slices.Values(r.posts), func(a, b record.Post) int { return len(r.areaPathOf(b)) - len(r.areaPathOf(a)) })
 	for _, p := range nearestFirst {
@@ -68,7 +68,7 @@ func (r roster) receivedFilter(user string) record.FeedbackFilter {
 	return f
 }
 
-// nearestReaders keeps the readers whose area is that of the first one. readers must be sorted with the lowest level first.
+// nearestReaders returns the readers who share the first reader's area. With the order of r.readers, these are the district's, if any.
 func (r roster) nearestReaders(readers []record.Post) []record.Post {
 	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.areaPathOf(p) != r.areaPathOf(readers[0]) })
 }

@@ -82,7 +82,7 @@ func daysBetween(from, to time.Time) int {
 	return max(0, int(calendar.DateOf(to).Start().Sub(calendar.DateOf(from).Start())/(24*time.Hour)))
 }
 
-// view returns feedback with how long it has waited, and whether nobody can answer it.
+// view returns f for display, with the days that it has waited and whether it is open with nobody in r who could answer it.
 func (s *Service) view(r roster, f record.Feedback) FeedbackView {
 	v := FeedbackView{Feedback: f, UnitName: r.units[f.Unit].Name}
 	if f.ClosedAt != nil {
@@ -173,7 +173,7 @@ func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[Feed
 	return rest.Answer(FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}), err
 }
 
-// createFeedback stores a complaint or suggestion and notifies its nearest readers. It refuses if nobody could answer it.
+// createFeedback stores feedback and notifies its nearest readers. It refuses if nobody could answer, or beyond perDay or maxWaiting.
 func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {

@@ -14,7 +14,7 @@ const (
 	remindEvery = 7 * 24 * time.Hour
 )
 
-// Sweep reminds the readers of waiting feedback once a week, and erases what has been kept long enough. Several servers may run it at once.
+// Sweep sends weekly reminders of unanswered feedback, and erases feedback closed over KeepDays ago. Several servers may run it at once.
 func (s *Service) Sweep(ctx context.Context) error {
 	now := s.Clock.Now()
 	err := s.remind(ctx, now)

@@ -24,8 +24,8 @@ var messagePage = Screen(layouts, nil, "message.html")
 // Template is a page within a layout.
 type Template struct{ page *template.Template }
 
-// Screen parses a page for screens. Its files define the templates "title" and "content", and may define "header". It panics if
-// they are malformed.
+// Screen parses the template files that match patterns into a page with the layout for screens. The files must define the templates
+// "title" and "content", and may define "header". It panics if they are malformed.
 func Screen(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 	page := template.Must(template.ParseFS(layouts, "screen.html"))
 	return Template{template.Must(page.Funcs(funcs).ParseFS(files, patterns...))}

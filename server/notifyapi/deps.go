@@ -57,8 +57,7 @@ type Notifying struct {
 type Messages interface {
 	// Messages lists a user's in-app messages, newest first.
 	Messages(ctx context.Context, user string, unread bool, after string, limit int) (record.Page[notify.Delivery], error)
-	// MarkMessageRead and MarkMessagesRead mark messages as read. They return message.not_found for one that is not the
-	// user's.
+	// MarkMessageRead and MarkMessagesRead mark messages as read. They return message.not_found for one that is not the user's.
 	MarkMessageRead(ctx context.Context, user, id string, at time.Time) error
 	MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error
 

@@ -36,8 +36,7 @@ func (s *Service) markMessagesRead(ctx context.Context, in *rest.Body[ReadThroug
 	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
 }
 
-// caseDeliveries lists who was notified of what in a case, and when each message was sent and read. It omits addresses, which are
-// personal data.
+// caseDeliveries lists a visible case's messages with their recipients and times sent and read. It omits addresses, as personal data.
 func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*rest.Reply[record.Page[DeliveryView]], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
@@ -58,8 +57,7 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 	return rest.Answer(out), err
 }
 
-// retryDelivery retries a failed delivery, for example after a wrong robot address or a day's outage of the mail
-// server.
+// retryDelivery retries a failed delivery of a visible case, for example after a wrong robot address or an outage of the mail server.
 func (s *Service) retryDelivery(ctx context.Context, in *deliveryPath) (*rest.Done, error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

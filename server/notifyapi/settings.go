@@ -28,7 +28,7 @@ func (s *Service) channelViews() []ChannelView {
 	return list
 }
 
-// choiceView returns a user's notification preferences, with the contact, the area's channels and the robot's last refusal.
+// choiceView returns c, the caller's preferences, with the contact details, the area's channels and the chat robot's last error.
 func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[ChoiceView], error) {
 	refusal := ""
 	if c.Wants(notify.Webhook) && c.URL != "" {
@@ -66,8 +66,8 @@ func (s *Service) getPreferences(ctx context.Context, _ *rest.None) (*rest.Reply
 	return s.choiceView(ctx, c)
 }
 
-// savePreferences validates and replaces the caller's notification preferences as a whole, so it is idempotent by itself. Its
-// response holds a robot's address and is therefore not stored for replay.
+// savePreferences validates and replaces the caller's notification preferences; only an omitted robot secret is kept. It is idempotent
+// by itself. Its response holds a chat robot's address and is therefore not stored for replay.
 func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
 	user := access.From(ctx).User.ID
 	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)
@@ -153,6 +153,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 	return v
 }
 
+// getTemplate returns the current and the built-in template of a kind of message. It refuses a kind whose text is fixed.
 func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
 	if !in.Kind.Known() {
 		return nil, procedure.Invalidf(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")

@@ -46,7 +46,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	return s.getBatch(ctx, &rest.IDPath{ID: b.ID})
 }
 
-// validateBatch refuses a batch whose filter, repair and parameters do not fit. It returns the target and days as text, or "".
+// validateBatch refuses a bad combination of filter, repair and parameters. It returns order.Target and order.Days in words, or "".
 func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
 	action, _ := order.Remedy.Action()
 	switch {
@@ -97,7 +97,7 @@ func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*
 	return rest.Answer(offers), nil
 }
 
-// batchView returns a batch with whether who may now confirm, run, stop or resume it.
+// batchView returns b with flags that say whether the given user may now confirm, run, stop or resume it.
 func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
 	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
@@ -144,7 +144,7 @@ func (s *Service) resumeBatch(ctx context.Context, in *rest.IDBody[BatchDecision
 	return s.startBatch(ctx, in, ops.BatchResume)
 }
 
-// stopBatch lets the current item finish and starts no other.
+// stopBatch stops a running batch: the current item finishes, and no other is started until the batch is resumed.
 func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
 }
@@ -177,8 +177,8 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	return rest.Answer(batchView(who, b)), err
 }
 
-// requireSecondForBatch requires re-authentication for the action what on an irreversible batch, and a confirmer who is neither
-// its author nor its runner. It allows stopping, and does not refuse a batch that has no confirmer yet.
+// requireSecondForBatch guards confirming, running or resuming (what) an irreversible batch: the caller must re-authenticate, and the
+// confirmer must be neither its author nor its runner. It does not refuse a missing confirmer. Stopping and reversible batches always pass.
 func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
 	if what == ops.BatchStop {
 		return nil

@@ -59,7 +59,7 @@ func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSel
 	return f, err
 }
 
-// selectByCaseFilter adds to f the open cases that match a filter and that the session sees, and sets f's description.
+// selectByCaseFilter passes the visible open cases that match in to selectCase, and sets f.description. It refuses more than maxFiltered.
 func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *caseSelection) error {
 	f.description = s.describeCaseFilter(ctx, in)
 	n := 0
@@ -143,7 +143,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 	}
 }
 
-// selectIncidentCases adds an incident's visible cases to f, or else the case that its facts name. It refuses a resolved one.
+// selectIncidentCases adds i's visible cases to f or, if there are none, the case that i.Facts names. It refuses a resolved incident.
 func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")

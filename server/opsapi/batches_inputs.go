@@ -28,8 +28,7 @@ type BatchIncidents struct {
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 
-// BatchOrder is a request to apply one repair to many cases. Exactly one of Cases and Incidents
-// selects them.
+// BatchOrder is a request to apply one repair to many cases. Exactly one of Cases and Incidents selects them.
 type BatchOrder struct {
 	Cases     *BatchCases     `json:"cases,omitempty"`
 	Incidents *BatchIncidents `json:"incidents,omitempty"`
@@ -39,8 +38,7 @@ type BatchOrder struct {
 	Days      int             `json:"days,omitempty" minimum:"1" maximum:"366"`
 }
 
-// BatchDecision is a request to run, stop or resume a batch. Version is the version that was read
-// (optimistic locking).
+// BatchDecision is a request to run, stop or resume a batch. Version is the version that was read (optimistic locking).
 type BatchDecision struct {
 	Version int64  `json:"version" minimum:"1"`
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`

@@ -32,8 +32,7 @@ func (s *Service) prepareAction(ctx context.Context, order RemedyOrder, action p
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }
 
-// planEngineRepair describes what a repair on the engine or on a case's messages would do, or returns why there is nothing
-// to repair.
+// planEngineRepair describes what a repair of a case's workflow or messages would do. It refuses a repair that is not needed or allowed.
 func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
@@ -52,7 +51,7 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
-// requireRepairable refuses an engine repair for a case that does not need it.
+// requireRepairable refuses ops.Rewind unless the case's workflow is failing, and any other remedy unless an activity is pending.
 func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, number string) error {
 	in, known, err := s.Inspector.Inside(ctx, number)
 	switch {
@@ -105,7 +104,7 @@ func skipDoubleSignatures(items []ops.BatchItem, acts []cases.Prepared) {
 	}
 }
 
-// dryRunItem marks item as planned, with what the order would do, or as skipped, with why. a is zero for an engine repair.
+// dryRunItem marks item as planned or skipped, with the effect or the reason. It returns the prepared action, zero for an engine repair.
 func (s *Service) dryRunItem(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
@@ -190,8 +189,8 @@ func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error
 	return err
 }
 
-// runnerContext returns the context for the next item, with the current rights of the user who runs the batch. why is
-// set if that user is no longer allowed to.
+// runnerContext returns a context with item's idempotency key and the current rights of the user who runs b. If that user no longer
+// holds the operator's post, why is the message with which to stop the batch.
 func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
 	who, err := s.Access.Principal(ctx, b.Runner, access.PostID(b.Post))
 	if err != nil && rest.Refusal(err) == "" {
@@ -243,8 +242,8 @@ func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.Ba
 	return s.repairInEngine(ctx, order, item.Number)
 }
 
-// loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none, it validates a new
-// one like the user's own request and stores it.
+// loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none, it validates and
+// stores a new one like a user's request. It refuses an item without a task if its case has moved on since the dry run.
 func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
 	key := rest.CallOf(ctx).Key
 	old, err := s.Reader.Command(ctx, key)

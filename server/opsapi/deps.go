@@ -119,8 +119,7 @@ type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
 	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
 	Proposal(ctx context.Context, area, id string) (ops.Proposal, error)
-	// DecideProposal returns remedy.same_person to the proposer, and remedy.decided if the proposal is already
-	// decided.
+	// DecideProposal returns remedy.same_person to the proposer, and remedy.decided if the proposal is already decided.
 	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (ops.Proposal, error)
 }
 

@@ -187,7 +187,7 @@ func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 	return v
 }
 
-// queryComponent calls ask with a timeout. On failure it logs the cause, and returns nil and a sentence about the component what.
+// queryComponent returns ask's result, within a timeout. On failure it logs and returns nil and an error text; what names the component.
 func queryComponent[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
 	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
@@ -207,7 +207,7 @@ func queryComponent[T any](ctx context.Context, s *Service, what string, ask fun
 
 var laneTitles = map[string]string{"workflow": "流程", "activity": "动作"}
 
-// view returns the queue statistics with the recent workers and a state: taken, slow (old backlog) or deserted (no worker polls).
+// view returns l for display, with its recent workers and a state: "taken" (healthy), "slow" (old backlog) or "deserted" (no worker polls).
 func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
 		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,
@@ -234,8 +234,7 @@ func (l Lane) view(now time.Time) LaneView {
 	return v
 }
 
-// parseWorkerIdentity parses process and host from process@host@. Any other worker identity may name a person, and is not
-// shown.
+// parseWorkerIdentity splits an identity of the form pid@host@. Any other form may name a person, so it yields empty strings.
 func parseWorkerIdentity(identity string) (process, host string) {
 	process, rest, ok := strings.Cut(identity, "@")
 	if !ok || process == "" || strings.Trim(process, "0123456789") != "" {

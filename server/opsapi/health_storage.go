@@ -47,7 +47,7 @@ type BackupFigures struct {
 	Failed  bool   `json:"failed" doc:"the daily backup has failed since the last good one"`
 }
 
-// queryStorage queries the storage concurrently. It returns nil if the service has none.
+// queryStorage probes the file store (with a test file), the disks and the backups concurrently. It returns nil if s.Storage is nil.
 func (s *Service) queryStorage(ctx context.Context) *StorageView {
 	if s.Storage == nil {
 		return nil

@@ -86,6 +86,7 @@ func (s *Service) getIncidentCounts(ctx context.Context, _ *rest.None) (*rest.Re
 	return rest.ReplyOf(s.countIncidents(ctx))
 }
 
+// countIncidents counts the incidents of the caller's monitored area by kind, state, unit and day.
 func (s *Service) countIncidents(ctx context.Context) (ops.Counts, error) {
 	return s.Incidents.IncidentCounts(ctx, monitoredArea(ctx), calendar.DateOf(s.Clock.Now()))
 }
@@ -170,6 +171,7 @@ func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAs
 	})
 }
 
+// actOnIncident applies a (acknowledge, assign, comment or close) to an incident in the caller's name, and returns the updated view.
 func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*rest.Reply[IncidentView], error) {
 	who := access.From(ctx)
 	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()

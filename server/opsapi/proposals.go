@@ -23,9 +23,9 @@ func withDecidingPost(ctx context.Context, p ops.Proposal) context.Context {
 	return access.Prefer(ctx, access.InRole(procedure.SeparatedRoles()...))
 }
 
-// checkDecider returns why the session's user may not decide a proposal, or nil. A repair needs one of
-// access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
-// not the affected user. A change to the rules needs any other user in a separated role.
+// checkDecider returns a refusal if the caller may not decide p, or nil; the second result is a failure to check. A repair needs one of
+// access.Confirmers. A change to the rules needs a separated role (administrator, operator, auditor). A change to an account or post
+// needs a separated role other than the proposer's, and not the affected user. It does not check that the caller is not the proposer.
 func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(withDecidingPost(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
@@ -94,7 +94,8 @@ func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.
 	return rest.Answer(views), nil
 }
 
-// proposalView returns a proposal with whether the session may decide it, and why not. Its proposer never may.
+// proposalView returns p with whether the session may decide it (its proposer never may), and why not. If p changes the post of a user
+// whose account the proposer controls, it adds a warning to the details.
 func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalView, error) {
 	v := ProposalView{Proposal: p}
 	if p.State != ops.Pending {
@@ -135,8 +136,8 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	return v, nil
 }
 
-// hasDecider reports whether any officer could decide p: one in another role than the proposer's, who neither proposed nor is the
-// subject of w, the proposed change to an account or a post.
+// hasDecider reports whether any officer could decide p, which proposes the change w to an account or a post. That officer must hold
+// another role than the proposer, and be neither the proposer nor the user whom w affects.
 func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watched) (bool, error) {
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil {
@@ -146,7 +147,7 @@ func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watch
 	return slices.ContainsFunc(officers, func(o record.Post) bool { return o.Role != by.Role && o.User != p.By && o.User != w.Subject() }), err
 }
 
-// proposalToDecide returns the caller's area and a proposal in it. It refuses a caller who may not be its second person.
+// proposalToDecide returns the caller's monitored area and the proposal with id in it. It refuses a caller whom checkDecider refuses.
 func (s *Service) proposalToDecide(ctx context.Context, id string) (area string, p ops.Proposal, err error) {
 	area = monitoredArea(ctx)
 	if p, err = s.Proposals.Proposal(ctx, area, id); err != nil {
@@ -197,8 +198,8 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	return rest.ReplyOf(s.applyRepair(access.NewContext(ctx, proposer), area, i, order, p.Cases))
 }
 
-// requireApplicable refuses an order that none of the cases allows, so that no user is asked to approve it and it is
-// not recorded as approved but not applied. Engine repairs are checked when they run.
+// requireApplicable dry-runs an order and refuses it if none of the cases allows it, so that nobody approves a repair that cannot be
+// applied. Engine repairs other than ops.Abandon always pass; they are checked when they run.
 func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
 	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {
 		return nil

@@ -64,7 +64,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 	return offers, nil
 }
 
-// restrictToCase sets o.Needs and o.WhyNot from how case m offers action, on task (which may be nil) or on the whole case.
+// restrictToCase looks action up among the actions of task (may be nil) and of case m, and sets o's inputs (Needs) and refusal (WhyNot).
 func (o *RemedyAction) restrictToCase(m cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := m.CaseActions()
 	if task != nil {
@@ -145,7 +145,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
 }
 
-// describeOrder tells the second person an order's return stage, its target, or the effect of abandoning. offers has stage titles.
+// describeOrder describes an order's return stage, target and effect of abandoning, for the second person. offers supplies stage titles.
 func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
@@ -172,8 +172,8 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	return strings.Join(parts, "；")
 }
 
-// selectRepairCases returns those cases of an incident that numbers names, or all if it is empty; other numbers are ignored.
-// It refuses a result that is empty or has more than maxRepairedCases.
+// selectRepairCases returns i's visible cases or, if there are none, the case that i.Facts names. If numbers is not empty, only those
+// cases are kept. It refuses a result that is empty or has more than maxRepairedCases.
 func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
 	cases, err := record.ReadAll(func(after string) (record.Page[ops.Affected], error) {
 		return s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, after, maxRepairedCases)

@@ -15,6 +15,7 @@ import (
 )
 
 // applyRepair applies an order to each case, runs the detectors, and returns the outcome, which it adds to the incident's history.
+// A case that refuses or fails is reported in the result, not as an error.
 func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
@@ -52,8 +53,8 @@ func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, 
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
-// assessRepair runs the detectors and returns the repair's outcome. The repair is already applied, so a failed sweep is
-// reported in the verdict, not as an error.
+// assessRepair runs the detectors and judges whether an applied repair removed the incident's cause. l holds the remedy, the number of
+// repaired cases and the incident before the repair. A failed run of the detectors is reported in the verdict, not as an error.
 func (s *Service) assessRepair(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
@@ -153,7 +154,7 @@ func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	return err
 }
 
-// asAction converts an order to an action on a task or on the case. At most one of the two is not nil.
+// asAction converts an order to either a task action or a case action; the other is nil. It refuses a task repair if a.Task is empty.
 func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cases.TaskAction, *cases.CaseAction, error) {
 	switch {
 	case order.Remedy.ActsOnWholeCase():

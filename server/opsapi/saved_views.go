@@ -12,8 +12,7 @@ func (s *Service) listViews(ctx context.Context, in *viewsInput) (*rest.Reply[[]
 	return rest.ReplyOf(s.Views.Views(ctx, access.From(ctx).User.ID, in.Page))
 }
 
-// getView opens any user's view by its link. A view is only a filter; the data behind it is read with the reader's
-// own rights.
+// getView returns any user's saved view by its id. A view is only a filter; the data behind it is read with the reader's own rights.
 func (s *Service) getView(ctx context.Context, in *ViewPath) (*rest.Reply[ops.View], error) {
 	return rest.ReplyOf(s.Views.View(ctx, in.ID))
 }

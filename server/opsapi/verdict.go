@@ -62,6 +62,7 @@ func verdictOf(all []module.Condition) HealthVerdict {
 	return v
 }
 
+// severity ranks a health level for sorting: 0 is normal, 1 degraded and 2 down.
 func severity(l module.Level) int {
 	return slices.Index([]module.Level{module.LevelNormal, module.LevelDegraded, module.LevelDown}, l)
 }

@@ -121,7 +121,7 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 	return rest.Answer(v), nil
 }
 
-// add adds c's task and card counts to the row's cell of that column, which it creates if needed, and its tasks to u.Count.
+// add adds c's counts of tasks and of yellow and red cards to u's cell for c.Column, which it creates if needed, and updates u.Count.
 func (u *DueUnit) add(c record.DueCell) {
 	u.Count += c.Count
 	i := slices.IndexFunc(u.Cells, func(old DueCell) bool { return old.Column == c.Column })

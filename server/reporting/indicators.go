@@ -66,8 +66,8 @@ type ScoredIndicator struct {
 	Score  indicators.Score `json:"score"`
 }
 
-// resolveIndicatorQuery returns the unit and period that a session asks for, with the district's sheet. It refuses a unit that the
-// session does not oversee.
+// resolveIndicatorQuery returns the requested unit and period, with the district's indicator sheet. The default unit is an overseen
+// district, or else the session's own unit. It refuses a unit that lies in no district or that the session does not oversee.
 func (s *Service) resolveIndicatorQuery(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
 	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
 	units := who.Units()
@@ -129,7 +129,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	return rest.Answer(v), nil
 }
 
-// isUnpublished reports whether a source depends on a procedure that is not published.
+// isUnpublished reports whether an indicator's source is a procedure that catalog lacks. It is false for a source that is a register.
 func isUnpublished(source indicators.Source, catalog []procedure.Procedure) bool {
 	_, known := source.Procedure(catalog)
 	return !known && !source.Way.OfRegister()

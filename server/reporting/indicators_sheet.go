@@ -42,7 +42,7 @@ type IndicatorStage struct {
 	Options []procedure.Option `json:"options"`
 }
 
-// findGovernedDistrict returns a unit of the administrator's area, and refuses one that is not a district.
+// findGovernedDistrict returns the district with code. It refuses any other kind of unit, and a unit outside the administrator's area.
 func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {

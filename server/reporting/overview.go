@@ -161,7 +161,7 @@ func causesOf(o record.Overview) (causes []OverviewCause) {
 	return causes
 }
 
-// groupByTopic groups the counts of the procedures that have cases by topic, in catalogue order. others belong to no topic.
+// groupByTopic returns the case counts of each procedure that has cases, grouped under s.Topics. others lists those without a topic.
 func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
 	for _, t := range s.Topics {
 		topics = append(topics, OverviewTopic{Title: t.Title})

@@ -102,7 +102,7 @@ func districtsOf(who *access.Principal) []string {
 	return append([]string{who.District}, others...)
 }
 
-// resolve returns the chosen district, or by default the first. One that is not in districts is reported as not found.
+// resolve returns c.District, or districts[0] if it is empty. It returns a not-found error unless the result is in districts.
 func (c DistrictChoice) resolve(districts []string) (string, error) {
 	switch {
 	case c.District == "" && len(districts) > 0:
@@ -124,7 +124,7 @@ func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.
 	return rest.Answer(RegisterList{District: district, Districts: districts, Items: items}), err
 }
 
-// registerFilter returns the filter that a session asks for, if it may read that district.
+// registerFilter converts in to the store's filter for the rows that the user may read. It refuses a district outside districtsOf(who).
 func registerFilter(who *access.Principal, in RegisterChoice) (f record.RegisterFilter, err error) {
 	f = record.RegisterFilter{Reader: registerReader(who), Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
 	f.District, err = in.resolve(districtsOf(who))

@@ -79,7 +79,7 @@ type registerWithdrawalInput struct {
 
 var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
 
-// listTargets lists what the session may import: the registers of the procedures that one of its own posts may file.
+// listTargets lists the registers into which the session may import: those written by a defined procedure that one of its posts may file.
 func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 	units := access.From(ctx).Units()
 	list := []RegisterTarget{}
@@ -113,8 +113,7 @@ func (s *Service) listImportTargets(ctx context.Context, _ *struct{}) (*rest.Rep
 	return rest.ReplyOf(s.listTargets(ctx))
 }
 
-// findTarget returns the chosen target of an import, and its register without the stored rows. It refuses a session that may not
-// import into that register.
+// findTarget returns the first of listTargets that matches in, and its register without stored rows. It refuses if none matches.
 func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
 	list, err := s.listTargets(ctx)
 	if err != nil {
@@ -164,7 +163,7 @@ func (s *Service) compareUpload(ctx context.Context, t RegisterTarget, r registe
 	return report, upload.Name, err
 }
 
-// loadStoredRows fills r with the register's columns, the rows that the session may read, and the row identifier (r.Identify).
+// loadStoredRows fills r with the register's columns, the rows that the session may read, and r.Identify, which computes a row's id.
 func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *registers.Register) error {
 	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
@@ -196,7 +195,8 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 	return rest.Answer(RegisterReport{report}), err
 }
 
-// importRegister stores the rows of an uploaded file. It refuses an unconfirmed report, open questions, and bad rows unless they are skipped.
+// importRegister stores an uploaded file's new and changed rows. It refuses if the user has not accepted the report, if a question is
+// unanswered, if a row is bad and SkipBad is not set, or if there is nothing to store.
 func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (*rest.Reply[record.RegisterImport], error) {
 	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// registerReader returns the scope and posts with which a session reads registers. A post of a street or a community reads for its own
-// unit, any other for its whole district.
+// registerReader returns the scope and posts with which a session reads registers. A department's post reads for its whole district,
+// and any other post for its own unit and those below it.
 func registerReader(who *access.Principal) record.RegisterReader {
 	units := who.Units()
 	r := record.RegisterReader{Scope: who.Scope}
@@ -59,7 +59,7 @@ func isFilled(value json.RawMessage) bool {
 	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(value))
 }
 
-// addPrivateChanges adds to the entries of a row the private values that they replaced, where the session may read the old and the new.
+// addPrivateChanges adds to each of row.Entries the private values that its case overwrote, if the session may read both old and new value.
 func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow) error {
 	forms, last := map[string]caseForm{}, map[string]record.RegisterCell{}
 	entries := row.Entries
@@ -83,7 +83,7 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 	return nil
 }
 
-// cachedForm returns a case's form as the session may read it, and caches it in forms. An invisible case sets unseen, not an error.
+// cachedForm returns a case's form as the session may read it, cached in forms. For an invisible case it sets the result's unseen field.
 func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (caseForm, error) {
 	if form, known := forms[number]; known {
 		return form, nil
@@ -98,7 +98,7 @@ func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, num
 
 // caseForm is the current form of a case as the session may read it.
 type caseForm struct {
-	unseen bool
-	hidden []string
+	unseen bool     // the session may not see the case
+	hidden []string // the fields that the session may not read
 	values map[string]json.RawMessage
 }

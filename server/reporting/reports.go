@@ -230,7 +230,7 @@ func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, uni
 	return late, err
 }
 
-// unitFigures returns the figures of each unit that has answered tasks or has overdue ones, in the order of the tree.
+// unitFigures returns the figures of each unit that occurs in sums or in late (overdue open tasks by unit), in the order of the tree.
 func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[string]int) []UnitFigures {
 	by := map[string][]record.SpellSum{}
 	for unit := range late {
@@ -278,8 +278,8 @@ func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 	})
 }
 
-// stagePeriod returns a stage's period in words, and in working days if it is counted in those. It uses the rules in force in the
-// reader's district, although a case keeps those of its filing day.
+// stagePeriod returns a stage's period in words ("" if unknown) and in working days (0 if counted otherwise). It uses p's rules, which
+// in a report are those in force in the reader's district, although a case keeps those of its filing day.
 func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0

@@ -11,7 +11,7 @@ import (
 // the given share of all values does not exceed.
 type histogram map[int]int
 
-// percentile returns the given percentile, or 0 if nothing was counted.
+// percentile returns the shortest duration in days that at least percent % of the durations do not exceed, or 0 if s is empty.
 func (s histogram) percentile(percent int) int {
 	need := (sum(s)*percent + 99) / 100
 	for _, days := range slices.Sorted(maps.Keys(s)) {
@@ -23,7 +23,7 @@ func (s histogram) percentile(percent int) int {
 	return 0
 }
 
-// figuresOf adds up the durations and counts of finished tasks or waits.
+// summarizeDurations returns the counts, the median, p90 and longest duration, and the shares late and returned, of tasks or waits.
 func figuresOf(sums []record.SpellSum) (f Figures) {
 	days := histogram{}
 	for _, s := range sums {

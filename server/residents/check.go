@@ -29,7 +29,7 @@ type ComputedValue struct {
 // withoutPersons wraps flow.Reads so that an intake cannot look cases up by identity number.
 type withoutPersons struct{ flow.Reads }
 
-// computeForm returns the computed fields of a form. It stores nothing, and never looks an identity number up.
+// computeForm returns the value or error of each computed field of a resident's form. It stores nothing and looks up no identity number.
 func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*rest.Reply[[]ComputedValue], error) {
 	version, who, err := s.resolveVersion(ctx, in.Body)
 	if err != nil {

@@ -66,8 +66,8 @@ func isAnswerable(t record.Task) bool {
 // isCorrection reports whether the applicant gives this answer together with a corrected form.
 func isCorrection(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions adds the available withdrawal and correction to f, and sets f.Application and the status sentence. If a clerk
-// filed the case, it removes the follow-up question (回访), since the clerk has seen the tracking code.
+// addApplicantActions sets f.Application, and f.Withdrawal and f.Correction if available; a question or correction sets f.Sentence.
+// If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen the tracking code.
 func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
 	k, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
@@ -110,7 +110,7 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 	return nil
 }
 
-// addRequests adds the opinions and disputed fields that were addressed to the applicant since the open task's stage was last left.
+// addRequestedChanges fills c.Missing and c.Disputed from the answers that sent the case to open's stage since that stage last ended.
 func (c *ResidentCorrection) addRequests(tasks []record.Task, open record.Task) {
 	since := int64(-1)
 	for _, t := range tasks {
@@ -133,7 +133,7 @@ func (c *ResidentCorrection) hasField(field string) bool {
 	return slices.ContainsFunc(c.Fields, func(f flow.Field) bool { return f.Name == field })
 }
 
-// correctionDue returns a sentence with the deadline of a correction, or "" if none is running.
+// correctionDue returns a sentence with the deadline of the correction task t, even if past, or "" if t has none or is paused.
 func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 	if t.Due == nil || t.Paused {
 		return ""

@@ -128,8 +128,8 @@ func audienceOf(d *flow.Definition) personal.Audience {
 	return personal.Applicant
 }
 
-// privacyNotice is an audience's privacy notice, followed by how long the procedure keeps private fields, which fields it makes
-// public, and what can be inferred from open fields about private ones.
+// privacyNotice returns the privacy notice for audience a, adapted to d's retention and phone field. It appends what the SMS
+// provider receives, which fields are published, and which private fields can be inferred from open ones.
 func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) personal.Notice {
 	periods, posted := s.Periods, ""
 	if d.Retained != "" {
@@ -154,7 +154,7 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 	return notice
 }
 
-// describeDisclosures tells a resident from which open fields the private ones can be inferred, or returns "".
+// describeDisclosures returns a sentence that names the non-private fields from which private ones can be inferred, or "" if none.
 func describeDisclosures(d *flow.Definition) string {
 	var open, private []flow.Field
 	for _, x := range d.Disclosures() {
@@ -269,7 +269,7 @@ func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, 
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
-// rateLimit counts an attempt at an action from the client's address, and refuses it beyond limit.
+// rateLimit counts the action what for the client's IP address. After limit attempts it returns a 429 problem for residentPause.
 func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 	from, _ := record.AuditActorOf(ctx)
 	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, limit)

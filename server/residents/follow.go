@@ -89,8 +89,8 @@ func normalizeCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// findFilingByCode returns the latest filing of a tracking code, or the command of an objection with errObjectorsCode. Wrong codes count
-// towards a rate limit, which only deters attempts: codes cannot be guessed.
+// findFilingByCode returns the filing command of a tracking code's case, or of its last reopening. For an objector's code it returns
+// both the objection's command and errObjectorsCode. Wrong codes are rate-limited, only as a deterrent: codes cannot be guessed.
 func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Command, error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(typed)))
 	if err != nil {
@@ -197,7 +197,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	return rest.Answer(out), nil
 }
 
-// addTask adds to f a finished task's step or an open task's answers for the resident. An unfinished task sets the status sentence.
+// addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
 func (f *Followed) addTask(t record.Task) {
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {

@@ -43,7 +43,7 @@ type ResidentLetter struct {
 
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
 
-// loadLetters returns the letters of a case that are addressed to its applicant, who may read all fields of the form.
+// loadLetters returns the letters of a case that are addressed to its applicant. No form field is hidden in them.
 func (s *Service) loadLetters(ctx context.Context, desk record.Desk) (all []document.Document[caseforms.LetterText], err error) {
 	c := document.Case{Case: desk.Case, Tasks: desk.Tasks}
 	if c.Events, err = s.Cases.Reader.Events(ctx, c.Number, 0, 0); err != nil {

@@ -85,7 +85,7 @@ func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.C
 	return k, notices[i], err
 }
 
-// getPublicNotice returns a notice that takes objections. After the last day for objections it omits the title and the text.
+// getPublicNotice returns a notice that takes or took objections. Once they are closed, it gives a generic title and no text or signer.
 func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
 	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {

@@ -95,7 +95,8 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	return s.buildResidentView(ctx, *stored)
 }
 
-// storeReopening stores the filing of a new case that follows a completed one, with a copy of its form and attachments.
+// storeReopening stores the filing that reopens a case, with a copy of its form and attachments. It refuses if reopening is not
+// offered now, or if the form is no longer valid.
 func (s *Service) storeReopening(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
@@ -128,7 +129,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
-// withEarlierCase wraps intake so that its filing names the case earlier in Follows, and is limited to one such case (Most).
+// withEarlierCase wraps intake so that its filing follows the case numbered earlier, which at most one case may follow.
 func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
 	file := intake.File
 	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {

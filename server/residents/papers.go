@@ -38,8 +38,7 @@ type sentAttachment struct {
 
 var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
 
-// attachmentLists returns the fields of a form, and the ids in each of its file fields. It ignores malformed JSON, which the intake
-// refuses.
+// attachmentLists returns a form's fields, and the ids in each file field. It ignores malformed JSON, which the intake refuses.
 func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
 	_ = json.Unmarshal(form, &fields)
 	lists = map[string][]string{}
@@ -52,8 +51,8 @@ func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.Ra
 	return fields, lists
 }
 
-// readAttachments matches uploaded files with the placeholders of form, checks their number, format and size, and returns them. As
-// all residents are one user, it refuses any other id unless that field has it in current, the stored form (nil for a filing).
+// readAttachments reads, checks and closes the files that form's placeholders name, and refuses an unnamed file. As all residents
+// share one user, it refuses a file id in form unless the same field has it in current, the stored form (nil for a new filing).
 func readAttachments(d *flow.Definition, form, current []byte, files []huma.FormFile) (all []sentAttachment, err error) {
 	for _, f := range files {
 		defer f.Close()

@@ -55,7 +55,7 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 	return all, nil
 }
 
-// storePictures stores pictures without their metadata.
+// storePictures strips the metadata from pictures, stores them as uploads, and returns their attachment ids.
 func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture) (ids []string, err error) {
 	for i, p := range pictures {
 		c, err := s.stripMetadata(ctx, p)
@@ -71,7 +71,7 @@ func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture)
 	return ids, nil
 }
 
-// stripMetadata re-encodes a picture without its metadata. It works on one ordinary and one large picture at a time.
+// stripMetadata re-encodes a picture without its metadata. It first waits while another of its size (ordinary or large) is processed.
 func (s *Service) stripMetadata(ctx context.Context, p picture.Picture) (picture.Clean, error) {
 	slot := s.decoding
 	if p.Size() > ordinaryBytes || p.Memory() > ordinaryMemory {

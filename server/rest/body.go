@@ -18,8 +18,8 @@ const (
 	MaxFile = 20 << 20
 )
 
-// ReadBody limits and validates a JSON body, leaves it readable, and returns its canonical form. A multipart body is limited and
-// parsed for Upload, and gives nil, as does an operation without a body. now is wall-clock time, for connection deadlines.
+// ReadBody validates a JSON body within MaxBody, leaves it readable, and returns its canonical form. It returns nil after parsing a
+// multipart body for Upload, or dropping a body that op does not take. now is wall-clock time, for the read deadline.
 func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []byte, err error) {
 	if op.RequestBody == nil {
 		g.Request.Body = http.NoBody
@@ -48,7 +48,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	return (&parser{body: true}).canonicalize(op.OperationID, raw)
 }
 
-// Strict validates the JSON of a form like a request body and returns its canonical form, which is the same for the same values.
+// Strict validates a form's JSON as strictly as a request body, and returns it in canonical form: equal values give equal bytes.
 func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonicalize("", form) }
 
 // Read timeouts of request bodies.

@@ -16,6 +16,7 @@ func replaceNilLists(_ huma.Context, _ string, v any) (any, error) {
 	return withoutNilSlices(rv).Interface(), nil
 }
 
+// withoutNilSlices returns a copy of v with empty slices in place of nil ones. Maps, interfaces and byte slices stay as they are.
 func withoutNilSlices(v reflect.Value) reflect.Value {
 	switch v.Kind() {
 	case reflect.Pointer:

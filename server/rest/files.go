@@ -24,8 +24,7 @@ func FileName(raw string) (string, error) {
 	return name, nil
 }
 
-// Disposition returns the Content-Disposition header of a download: an ASCII name for old browsers, and the real name
-// as in RFC 5987.
+// Disposition returns a download's Content-Disposition header, with an ASCII name for old browsers and the real one (RFC 5987).
 func Disposition(name string) string {
 	ascii := strings.Map(func(r rune) rune {
 		if r < 0x20 || r > 0x7e || r == '"' || r == '\\' || r == '%' {

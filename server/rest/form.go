@@ -29,8 +29,8 @@ type FormFile struct {
 // everything.
 const maxDrained = 10 * MaxFile
 
-// ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. now is
-// wall-clock time, for connection deadlines.
+// ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. With an error, f still has
+// the parts that were read before it. now is wall-clock time, for the read deadline.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	defer setReadDeadline(g, now.Add(FileWithin))()
 	const overhead = 64 << 10
@@ -83,7 +83,7 @@ func readForm(r *http.Request) (f Form, err error) {
 	}
 }
 
-// add reads one part of a multipart body into the form, as a file or a text field.
+// add reads one part of a multipart body into f, as a file or a normalised text field. It skips a file input that was left empty.
 func (f *Form) add(part *multipart.Part) error {
 	content, err := io.ReadAll(part)
 	switch {
@@ -97,5 +97,5 @@ func (f *Form) add(part *multipart.Part) error {
 	return nil
 }
 
-// Line returns a field, trimmed.
+// Line returns the first value of the text field name without surrounding white space. It does not check for line breaks.
 func (f Form) Line(name string) string { return strings.TrimSpace(f.Get(name)) }

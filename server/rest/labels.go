@@ -72,8 +72,8 @@ func describeError(operation string, e ProblemError) string {
 	return describePath(operation, e.Path) + e.Message
 }
 
-// NameFormField puts the title of a form's field into the refusal of a text in it, and returns any other error unchanged. A body is parsed
-// before its procedure is known, so find is called only for such a refusal.
+// NameFormField adds the field's title to err, in place, if err refuses control characters in a case's form; other errors pass
+// unchanged. find returns the form's procedure, which is unknown while a body is parsed, and is called only for such a refusal.
 func NameFormField(err error, find func() procedure.Procedure) error {
 	p, ok := errors.AsType[*Problem](err)
 	if !ok || p.Code != "input.control" || len(p.Errors) != 1 {

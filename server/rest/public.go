@@ -17,8 +17,7 @@ func EndTime(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-// Origin returns the URL under which residents reach the platform: the configured one, or else that of the request. It includes
-// the base path.
+// Origin returns the URL under which residents reach the platform, with the base path: configured if set, else the request's.
 func (p Proxies) Origin(ctx context.Context, configured string) string {
 	if configured != "" {
 		return p.OriginOf(nil, configured)
@@ -26,7 +25,7 @@ func (p Proxies) Origin(ctx context.Context, configured string) string {
 	return p.OriginOf(RequestOf(ctx), "")
 }
 
-// OriginOf returns the same URL as Origin for a server-rendered page, whose context holds no request.
+// OriginOf is Origin for callers that have the request itself, such as server-rendered pages. r may be nil if configured is set.
 func (p Proxies) OriginOf(r *http.Request, configured string) string {
 	if configured != "" {
 		return strings.TrimSuffix(configured, "/")

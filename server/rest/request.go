@@ -24,7 +24,7 @@ func ginOf(ctx context.Context) *gin.Context {
 	return g
 }
 
-// RequestOf returns the HTTP request of a handler's context.
+// RequestOf returns the HTTP request of a handler's context. It panics if ctx did not pass through a router of NewGin.
 func RequestOf(ctx context.Context) *http.Request { return ginOf(ctx).Request }
 
 // Proxies are the addresses and networks whose X-Forwarded headers are trusted.
@@ -75,7 +75,7 @@ func (p Proxies) isTrustedPeer(r *http.Request) bool {
 	return ok && slices.ContainsFunc(p, func(n netip.Prefix) bool { return n.Contains(from) })
 }
 
-// Peer returns the remote address of the connection.
+// Peer returns the IP address at the other end of the connection, which may be a proxy's, and false if it cannot be parsed.
 func Peer(r *http.Request) (netip.Addr, bool) {
 	host, _, err := net.SplitHostPort(r.RemoteAddr)
 	if err != nil {

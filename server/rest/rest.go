@@ -22,7 +22,7 @@ type Handler[I, O any] func(ctx context.Context, in *I) (*O, error)
 // Binder registers one handler under an operation.
 type Binder func(a *API, op huma.Operation)
 
-// Bind binds a handler that only reads, or that handles the idempotency key itself. Its errors go through Explain.
+// Bind returns a Binder that registers h and converts its errors with Explain. h must only read, or handle the idempotency key itself.
 func Bind[I, O any](h Handler[I, O]) Binder {
 	return func(a *API, op huma.Operation) {
 		huma.Register(a.API, op, func(ctx context.Context, in *I) (*O, error) {

@@ -49,7 +49,7 @@ func (r Route) Described(text string) Route { r.Description = text; return r }
 // idempotent by nature, or returns a secret, which must not be stored for a retry.
 func (r Route) WithoutKey() Route { r.KeyExempt = true; return r }
 
-// WithSecretBody marks a body that holds a password, whose digest must not be stored.
+// WithSecretBody marks the route's request body as holding a password or another secret, so that its digest is not stored.
 func (r Route) WithSecretBody() Route { r.SecretBody = true; return r }
 
 // ForSystems opens a route to the service accounts that have one of the scopes.

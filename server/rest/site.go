@@ -103,8 +103,8 @@ func (s Site) isUnderBase(path string) bool {
 	return s.Base != "" && strings.HasPrefix(path+"/", s.Base+"/")
 }
 
-// Rebase adds the base to the links, form actions and sources of a page that start at the root. It relies on html/template, which
-// escapes quotation marks in text, so that nothing a user has typed looks like an attribute.
+// Rebase returns page with s.Base before each href, src and action that starts with a single slash and lacks it. It relies on
+// html/template, which escapes quotation marks in text, so that nothing a user has typed looks like an attribute.
 func (s Site) Rebase(page []byte) []byte {
 	if s.Base == "" {
 		return page
@@ -127,10 +127,10 @@ func (s Site) CookieName(name string) string {
 	return strings.Replace(name, "__Host-", "__Secure-", 1)
 }
 
-// Path returns a path of the program, such as urlpath.API+"/commands/7", as the client of the request must ask for it.
+// Path returns path, such as urlpath.API+"/commands/7", prefixed with the base path of the site in ctx.
 func Path(ctx context.Context, path string) string { return SiteOf(ctx).Base + path }
 
-// SeeOther redirects to a path of the program.
+// SeeOther sends a 303 redirect to path, prefixed with the site's base path.
 func SeeOther(g *gin.Context, path string) {
 	g.Redirect(http.StatusSeeOther, Path(g.Request.Context(), path))
 }

@@ -253,8 +253,8 @@ func checkControlCharacters(path, s string, lines bool) error {
 	return nil
 }
 
-// convertNumbers converts the numbers in a parsed value to the types that huma's validator knows. Only the validator sees the result: the
-// typed value is decoded from the text.
+// convertNumbers replaces, in place, each json.Number in tree by an int64, or by a string if it is no int64, and returns tree.
+// Only huma's validator sees the result: the typed value is decoded from the text.
 func convertNumbers(tree any) any {
 	switch v := tree.(type) {
 	case map[string]any:

@@ -48,7 +48,7 @@ type Stream struct {
 // XLSX is the media type of a workbook.
 const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-// File returns a download with a file name and a media type.
+// File returns a response that sends content as a download called name. kind is its media type.
 func File(name, kind string, content []byte) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", kind)
@@ -59,8 +59,8 @@ func File(name, kind string, content []byte) *Stream {
 	}}
 }
 
-// Written returns a download that is written while it is sent. If writing fails the connection is aborted, so that the client cannot
-// take a part for the whole.
+// Written returns a download of the media type kind, whose content write streams. If write fails the connection is aborted, so that
+// the client cannot take a part for the whole.
 func Written(log *slog.Logger, name, kind string, write func(io.Writer) error) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", kind)

@@ -42,7 +42,7 @@ type UploadedTable struct {
 	Answers map[string]string
 }
 
-// TableUpload reads a spreadsheet like NamedUpload, with the form field answers, which ParseAnswers decodes.
+// TableUpload reads a spreadsheet like NamedUpload, and decodes answers, the user's answers to an earlier check, with ParseAnswers.
 func TableUpload(file huma.FormFile, answers string, limit int64) (t UploadedTable, err error) {
 	t.FormFile, err = NamedUpload(file, limit)
 	if err != nil {

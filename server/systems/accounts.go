@@ -20,7 +20,7 @@ const defaultPerMinute = 300
 
 var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
 
-// findOfficerPost returns the user's post in one of the roles whose area contains the account.
+// findOfficerPost returns the first post of who that has one of the roles, and whose area contains the service account a.
 func findOfficerPost(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
 	for _, in := range who.InEachPost() {
 		if slices.Contains(roles, in.Active.Role) && strings.HasPrefix(a.Path, in.Area) {
@@ -59,7 +59,7 @@ func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccoun
 	return tenure.WorksIn(a.Unit) || !slices.ContainsFunc(tenure.LostSince(a.Granted.At), left), err
 }
 
-// rights returns what the session may do with an account, and whether it sees it.
+// sessionRights returns what the signed-in user may do with a service account, and whether that user may see the account.
 func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
 	who := access.From(ctx)
 	if who.User.ID == a.Responsible {
@@ -111,7 +111,7 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 	return ctx, a, nil
 }
 
-// listAccounts lists the service accounts that the session may see, with the choices of their forms.
+// listAccounts lists the service accounts that the user may see, with the procedures and event types that can be chosen for one.
 func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
 	who := access.From(ctx)
 	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
@@ -144,6 +144,7 @@ func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[S
 	return rest.Answer(out), nil
 }
 
+// createAccount validates and stores a new service account, after re-authentication, and ends with finishAccountChange.
 func (s *Service) createAccount(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
 	code := strings.TrimSpace(in.Body.Code)
 	if !procedure.ValidServiceCode(code) {
@@ -258,8 +259,8 @@ func (s *Service) requireUniqueName(ctx context.Context, a record.ServiceAccount
 	return err
 }
 
-// requireOtherHolder refuses an administrator who would grant rights to an account whose token that administrator has or can issue. As
-// with posts, the rule applies once the three officers have been appointed.
+// requireSeparateTokenHolder refuses the signed-in administrator if that user is a's responsible person, or has issued a token of old
+// that is still valid. As with posts, the rule applies only once an administrator, an operator and an auditor are appointed (三员分立).
 func (s *Service) requireOtherHolder(ctx context.Context, old, a record.ServiceAccount) error {
 	if separated, err := s.Access.DutiesSeparated(ctx, a.Area()); err != nil || !separated {
 		return err

@@ -20,7 +20,7 @@ import (
 // concern is something about an account that needs attention.
 type concern struct {
 	cause    string // stable while it lasts
-	text     string // follows the account's name
+	text     string // the rest of a sentence that begins with the account's name
 	incident bool
 	// occasion distinguishes the messages about one cause; if it is empty, no message is sent.
 	occasion string
@@ -93,7 +93,8 @@ func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now t
 	return v
 }
 
-// tokenConcerns returns the concerns about an account's tokens: missing, expiring or issued by a former holder. tokens is newest first.
+// tokenConcerns reports that no token is valid, that the one in use expires soon, or that a former responsible person issued a
+// valid one. tokens must be sorted newest first.
 func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now time.Time) (found []concern) {
 	valid := slices.DeleteFunc(slices.Clone(tokens), func(t record.ServiceToken) bool { return !t.ValidAt(now) })
 	switch {
@@ -168,7 +169,7 @@ func (s *Service) remindOrLog(ctx context.Context, a record.ServiceAccount) {
 	}
 }
 
-// remind queues a message to an account's responsible person for each concern that calls for one.
+// remind queues a message to an account's responsible person for each concern that has an occasion, once for each occasion.
 func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 	_, concerns, err := s.inspect(ctx, a)
 	var messages []notify.Message
@@ -190,8 +191,7 @@ type detector struct{ *Service }
 // Kind returns ops.Systems.
 func (detector) Kind() ops.Kind { return ops.Systems }
 
-// Detect returns a finding for each concern of a service account that counts as an incident. No case waits for a push, so a finding
-// lists no cases.
+// Detect returns a finding for each service account's concern that is an incident. It lists no cases, as none waits for a push.
 func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
 	all, err := d.Store.ServiceAccounts(ctx, "")
 	if err != nil {

@@ -58,7 +58,7 @@ func checkEventTypes(types []procedure.EventType) error {
 	return nil
 }
 
-// checkReceiver refuses a webhook URL that is not plain http(s), contains credentials, or whose host is not on the allow-list.
+// checkReceiver refuses a webhook URL unless it is http or https, has no credentials, spaces or fragment, and its host is allowed.
 func (s *Service) checkReceiver(address string) error {
 	u, err := url.Parse(address)
 	switch {
@@ -150,8 +150,7 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 	})
 }
 
-// authorizeSending authorises a request that sends to a subscription, and refuses if the account is disabled or the subscription is not
-// active.
+// authorizeSending requires the right to operate the account, an enabled account and an active subscription. See authorizeAccount.
 func (s *Service) authorizeSending(ctx context.Context, in PartPath) (context.Context, error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toOperate)
 	if err != nil {
@@ -193,6 +192,7 @@ func (s *Service) resendPushes(ctx context.Context, in *partInput[Resend]) (*res
 	return rest.Answer(Resent{n}), err
 }
 
+// listPushes returns a page of a subscription's deliveries, without the bodies of those about cases that the user may not see.
 func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSee)
 	if err != nil {

@@ -139,7 +139,7 @@ func Cut[R any, K Key](o Order[K], rows []R, limit int, key func(R) (K, string))
 	return rows, cursor[K]{List: o.list, Key: by, ID: id}.String()
 }
 
-// Containing limits a query to rows whose lower-case column contains one of some texts; % and _ are plain characters.
+// Containing limits a query to rows whose column, which must be lower case, contains any of texts (at least one). % and _ are literal.
 func Containing(q *gorm.DB, column string, texts ...string) *gorm.DB {
 	patterns := make([]any, len(texts))
 	for i, text := range texts {

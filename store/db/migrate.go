@@ -44,8 +44,7 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	return nil
 }
 
-// createFile makes the file of a SQLite database that does not exist: only its owner may read it. SQLite gives the files beside it
-// the same permissions.
+// createFile creates a missing SQLite file that only its owner may read; the log files inherit that. It does nothing for PostgreSQL.
 func (d database) createFile() error {
 	if d.kind != sqliteKind {
 		return nil

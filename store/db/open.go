@@ -59,8 +59,8 @@ const (
 // database is a parsed Options.URL.
 type database struct {
 	kind kind
-	path string // of SQLite
-	dsn  string // of PostgreSQL
+	path string // the SQLite file
+	dsn  string // the PostgreSQL URL
 	// keepLog opens SQLite's file read-only. Without a log that would leave an empty one behind.
 	keepLog bool
 }
@@ -248,7 +248,7 @@ func (r *Reader) Ping(ctx context.Context) error {
 	return db.PingContext(ctx)
 }
 
-// Write begins a single statement that writes, outside any transaction.
+// Write returns a GORM session on the writing connections, outside any transaction.
 func (d *DB) Write(ctx context.Context) *gorm.DB { return d.writers.WithContext(ctx) }
 
 // Transaction runs f in one transaction.

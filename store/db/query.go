@@ -18,7 +18,7 @@ import (
 // MaxRune sorts after every character, so that the texts with a prefix p are those from p to p+MaxRune.
 const MaxRune = '\U0010FFFF'
 
-// Fresh starts a query without conditions on the connection or transaction of another.
+// Fresh returns a new query that uses the connection or transaction of tx, but none of its conditions.
 func Fresh(tx *gorm.DB) *gorm.DB { return tx.Session(&gorm.Session{NewDB: true}) }
 
 // Gather runs a query and returns the result of scan for each row. what names the rows in an error.
@@ -97,7 +97,7 @@ func One[R any](q *gorm.DB, what string, missing error) (R, error) {
 	return row, err
 }
 
-// Get is One with the row converted.
+// Get returns the first row of a query, passed through convert, or the error missing if there is none. what names the row in an error.
 func Get[R, V any](q *gorm.DB, what string, missing error, convert func(R) (V, error)) (v V, _ error) {
 	row, err := One[R](q, what, missing)
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 // more than the writing. SQLite has no round trips, and runs each at once.
 type Script struct {
 	TX     *gorm.DB  // for what is read, and for what must be written at once
-	conn   *sql.Conn // of PostgreSQL; nil runs each statement at once
+	conn   *sql.Conn // the PostgreSQL connection; nil on SQLite, where each statement runs at once
 	db     *DB
 	queued pgx.Batch
 }
@@ -29,8 +29,8 @@ func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.writers, f)
 }
 
-// SerialScript is Script for transactions that run one at a time and find all rows by key, however large a table is: PostgreSQL then reuses
-// their plans. The settings end with the transaction, since a pooler may share the session.
+// SerialScript is Script on one connection, so these transactions run one at a time. On PostgreSQL it forces generic plans and disables
+// sequential scans, so f must find all rows by key. The settings end with the transaction, since a pooler may share the session.
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.serial, func(c *Script) error {
 		if d.Postgres() {

@@ -24,7 +24,7 @@ type Moment struct {
 	conns     []*pgx.Conn
 }
 
-// Take snapshots the databases at the addresses in all, while it locks the shards of Temporal's database at the address engine, if given.
+// Take snapshots the databases at the addresses in all. If engine is not empty, it meanwhile locks the shards of Temporal's database there.
 // Temporal changes a workflow only under a shared lock on its shard (txExecuteShardLocked), so the snapshots equal a crash's state.
 func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 	m.snapshots = map[string]string{}
@@ -91,7 +91,8 @@ func CheckEmpty(ctx context.Context, address string) error {
 	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
 }
 
-// Restore loads a dump in one transaction, owned by the connecting role, then files Temporal's schema version under the database's name.
+// Restore loads the dump r into the database at address in one transaction; the connecting role owns the tables. It then sets the database
+// name in Temporal's schema version, if there is one, and runs ANALYZE.
 func Restore(ctx context.Context, address string, r io.Reader) error {
 	if err := runTool(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
 		return err
@@ -107,7 +108,8 @@ func Restore(ctx context.Context, address string, r io.Reader) error {
 	return err
 }
 
-// runTool runs pg_dump or pg_restore, without the password in its arguments or pgx's own parameters. It refuses a transaction pooler.
+// runTool runs program (pg_dump or pg_restore) on the database at address. It passes the password in the environment, and removes the
+// parameters that only pgx knows from the address. It refuses a pooler in transaction mode.
 func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
 	config, err := pgx.ParseConfig(address)
 	u, wrong := url.Parse(address)

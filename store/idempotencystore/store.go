@@ -95,7 +95,7 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 	return answer, fresh, err
 }
 
-// takeOverReservation renews an expired, unfinished reservation for one caller. All others get CodeRunning.
+// takeOverReservation renews an unfinished reservation. It returns CodeRunning if that has not timed out, or another caller was first.
 func takeOverReservation(tx *gorm.DB, old keyRow, now time.Time) error {
 	running := db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
 	if now.Sub(db.Moment(old.Reserved)) < reservationTimeout {
@@ -107,7 +107,7 @@ func takeOverReservation(tx *gorm.DB, old keyRow, now time.Time) error {
 	return db.RequireChange(result, "take the key over", running)
 }
 
-// FinishKey stores the answer of a reserved key.
+// FinishKey marks a reserved key as done and stores its answer, encrypted, for repeats of the request.
 func (s *Store) FinishKey(ctx context.Context, user, key string, answer []byte) error {
 	sealed, err := s.core.Vault().Seal(string(answer), keyOwner(user, key))
 	if err != nil {

@@ -30,8 +30,8 @@ type namedPerson struct {
 	posts []record.Post
 }
 
-// holdsPostFor reports whether the user still holds the post that a message is addressed to. A message about no case needs no post, nor
-// does the news of a vote, which also goes to helpers from other units.
+// holdsPostFor reports whether p still holds the post that m is addressed to. It is always true if m has no case or no unit, or is
+// news of a vote without m.FiledAs, which also goes to helpers from other units.
 func (p namedPerson) holdsPostFor(m notify.Message) bool {
 	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
 		return true
@@ -194,8 +194,8 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 	return list
 }
 
-// holdersOf returns the holders of the addressed post, or the named user. If that user has left, the holders of the post m.FiledAs
-// replace the user, unless the case is hidden from a community.
+// holdersOf returns the user whom m names, or the holders of the addressed post if m names nobody. If the named user has left the post, it
+// returns the holders of the role m.FiledAs instead, or nobody if that is empty or the case is hidden from a community.
 func (a *audience) holdersOf(m notify.Message) []notify.Person {
 	if m.To.User == "" {
 		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]

@@ -87,8 +87,7 @@ func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	return db.Convert(rows, deliveryRow.delivery)
 }
 
-// supersedeDigests marks a user's unread digests as obsolete when a newer one of the same kind is among the messages, so that only
-// one counts as unread.
+// supersedeDigests marks a user's unread digests as obsolete if the messages contain a newer one of the same kind for that user.
 func supersedeDigests(c *db.Script, messages []notify.Message) error {
 	type run struct {
 		kind notify.Kind

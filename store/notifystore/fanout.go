@@ -115,8 +115,7 @@ type fanOut struct {
 	nobody  int       // how many messages had no recipient
 }
 
-// prepare loads into f the recipients, preferences, routes, ended tasks, salts and templates that the messages need, in a few
-// statements whatever their number.
+// prepare loads into f the recipients, preferences, routes, ended tasks, salts and templates of all the messages, in a few statements.
 func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if f.people, err = readAudience(tx, messages, f.day); err != nil {
@@ -194,7 +193,7 @@ func (f *fanOut) add(d notify.Delivery) error {
 	return err
 }
 
-// markFannedOut notes that a message has been fanned out to a number of people.
+// markFannedOut collects m and its number of recipients in f.settled, so that write marks m in the outbox as fanned out.
 func (f *fanOut) markFannedOut(m notify.Message, people int) {
 	f.settled = append(f.settled, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }

@@ -52,7 +52,7 @@ func liveIncidents(tx *gorm.DB) *gorm.DB {
 	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)
 }
 
-// readOpenIncidents returns the incidents of a query with their recipients, oldest first.
+// readOpenIncidents returns the incidents of q, oldest first, each with its notification text and the officers of staff who must get it.
 func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error) {
 	incidents, err := opsstore.FindIncidents(q)
 	if err != nil {

@@ -33,8 +33,8 @@ const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
 		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
 
-// Messages returns a page of a user's in-app messages, newest first; the flag only limits it to unread ones. A message counts as
-// read once it is obsolete, its task is closed, or a newer message about the task has arrived.
+// Messages returns a page of a user's in-app messages, newest first. If the parameter only is true, it returns just the unread ones.
+// A message counts as read once it is obsolete, its task is closed, or a newer message about the task has arrived.
 func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
 	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
 	if only {
@@ -79,8 +79,7 @@ func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	return n, db.Wrap(err, "count messages")
 }
 
-// MarkMessageRead marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
-// message.
+// MarkMessageRead marks a message as read at the case time at, unless it is read already. It returns CodeMessage if it is not the user's.
 func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Time) error {
 	mine := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
@@ -140,7 +139,7 @@ func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 	return last, db.Wrap(err, "read the newest message")
 }
 
-// NotifyBacklog counts the pending and the failed deliveries.
+// NotifyBacklog counts the waiting, held, retrying and failed deliveries, and the outbox messages that wait or have reached nobody.
 func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error) {
 	var b notify.Backlog
 	var err error
@@ -181,7 +180,7 @@ func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery,
 	return db.List(q, "what did not arrive", deliveryRow.delivery)
 }
 
-// RetryDelivery queues a failed delivery of a case again; CodeDelivery if it has not failed.
+// RetryDelivery queues a case's failed delivery again, with its attempts reset. It returns CodeDelivery if that is unknown or not failed.
 func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.Time) error {
 	result := s.db.Write(ctx).Model(&deliveryRow{}).Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
 		Updates(map[string]any{"state": string(notify.Queued), "attempts": 0, "began": db.Never, "next_at": db.Micros(now), "reason": ""})

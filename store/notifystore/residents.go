@@ -46,8 +46,7 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	return "", nil
 }
 
-// residentMobiles returns the mobile number for each message that goes to a resident, by case number. It must not be called inside
-// a transaction.
+// residentMobiles returns, by case number, the mobile number (or "") for each message to a resident. Do not call it in a transaction.
 func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message) (map[string]string, error) {
 	mobiles := map[string]string{}
 	for _, m := range messages {

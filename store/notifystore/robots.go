@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// ReserveRobot takes slots of a chat robot's per-minute rate limit, which all processes share. It returns how many messages may go now, and
-// the engine time of the next free slot.
+// ReserveRobot reserves up to wanted messages within the limit of perMinute for the chat robot at address, which all processes share.
+// granted is how many messages may be sent now, and free is the engine time from which another may be reserved.
 func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error) {
 	id := s.robotID(address)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {

@@ -58,7 +58,7 @@ func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error
 	return c, err
 }
 
-// reencryptChoice re-encrypts the stored preferences of the user key[0] with the current key, and says which key they were under.
+// reencryptChoice re-encrypts body, the stored preferences of the user key[0], with the newest key. For the results see store.Vault.Renew.
 func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	doc, err := db.Decode[choiceDoc](body)
 	if err != nil {

@@ -74,7 +74,7 @@ func (r batchItemRow) item() (ops.BatchItem, error) {
 // CodeBatch is the error code for a batch that is unknown or belongs to another area.
 const CodeBatch = "batch.not_found"
 
-// SaveBatch stores a batch with its cases. It is idempotent by id.
+// SaveBatch stores and audits a new batch with its cases. It does nothing if a batch with that id exists.
 func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error {
 	b.At = db.Clean(b.At)
 	row, err := newBatchRow(b)
@@ -183,7 +183,7 @@ func (r *Reader) BatchItems(
 	return page, err
 }
 
-// ActOnBatch applies a user's action to a batch of an area. Actions on one batch are serialised.
+// ActOnBatch confirms, starts, stops or resumes a batch of an area, audits that, and returns the changed batch. It locks the batch's row.
 func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (b ops.Batch, err error) {
 	a.At = db.Clean(a.At)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -218,8 +218,7 @@ func (r *Reader) RunningBatches(ctx context.Context) ([]string, error) {
 	return db.Column[string](r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id"), "id", "the running batches")
 }
 
-// NextItem returns the next case of a batch: the first planned one, or else the unanswered one that was sent longest ago. found is false when
-// all have a result.
+// NextItem returns the first planned item of the batch id, or else the unanswered one sent longest ago. found is false if all are final.
 func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, found bool, err error) {
 	for _, state := range []ops.ItemState{ops.ItemPlanned, ops.ItemSent} {
 		var rows []batchItemRow

@@ -120,8 +120,8 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 	return row, err
 }
 
-// incident decodes the row. seen has each detector's last successful run, by kind; that time becomes Seen of a live incident whose
-// cause is not missing, because unchanged rows are not rewritten at each run.
+// incident decodes the row. seen has the time of each detector's last successful run, by kind. If the incident is live and its cause was
+// still found, Seen is raised to that time, because a run does not rewrite unchanged rows.
 func (r incidentRow) incident(seen map[string]int64) (ops.Incident, error) {
 	i, err := db.Decode[ops.Incident](r.Body)
 	at := r.Seen
@@ -265,7 +265,7 @@ func digestCases(cases []ops.Affected) string {
 	return db.Hash([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
 }
 
-// ActOnIncident applies a user's action to an incident that an area sees; CodeIncident if it is unknown or not visible.
+// ActOnIncident applies and audits a user's action, and returns the changed incident. It returns CodeIncident unless area sees that id.
 func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
 	a.At = db.Clean(a.At)
 	err := s.db.Script(ctx, func(c *db.Script) error {

@@ -112,8 +112,7 @@ func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
 	return runs, err
 }
 
-// IncidentCases returns a page of an incident's cases that the scope sees, in the order of their numbers. It omits a case that has
-// no row in the table cases.
+// IncidentCases returns a page of an incident's cases that the scope sees, by number. It omits a case without a row in the table cases.
 func (r *Reader) IncidentCases(
 	ctx context.Context, s record.Scope, id, after string, limit int,
 ) (record.Page[ops.Affected], error) {
@@ -133,7 +132,7 @@ func (r *Reader) IncidentCases(
 // affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no more than it shows.
 var affectedOrder = db.Alphabetic("incident.cases", "case_number", "task")
 
-// visibleAffectedCases is the condition for the cases of incidents that exist and that a scope sees.
+// visibleAffectedCases returns the SQL condition for the rows of incident_cases whose case exists and is visible in the scope s.
 func visibleAffectedCases(s record.Scope) clause.Expr {
 	return gorm.Expr("? AND EXISTS (SELECT 1 FROM cases WHERE cases.number = incident_cases.case_number)",
 		store.VisibleCases(s, affectedTable, "case_number"))

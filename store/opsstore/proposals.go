@@ -21,7 +21,7 @@ import (
 
 type proposalRow struct {
 	ID       string  `gorm:"primaryKey"`
-	Incident *string // nil: it is about one of the three officers
+	Incident *string // nil if the proposal is about rules, posts or accounts
 	Area     string
 	State    string
 	ByUser   string
@@ -52,8 +52,8 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores and audits a remedy or change that needs a second person's approval, once for each id, and calls store.LockClaims for
-// the claims in ctx. Unless the proposal is about an incident, it notifies the officers who can approve it.
+// Propose stores and audits a remedy or change that needs a second person's approval, and locks the claims in ctx (store.LockClaims).
+// It notifies the officers who can approve p, unless p is about an incident. It does nothing if a proposal with that id exists.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(storedProposal{p, p.Post})
@@ -86,7 +86,7 @@ func newProposalAuditEntry(what string, p ops.Proposal) record.AuditEntry {
 		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
 }
 
-// Proposals lists an area's pending proposals, oldest first, or its decided ones, newest first: at most limit, after a given id.
+// Proposals lists up to limit of an area's proposals in a state that follow the id after: pending ones oldest first, others newest first.
 func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error) {
 	than, direction := "<", " DESC"
 	if state == ops.Pending {
@@ -112,7 +112,7 @@ func (r *Reader) Proposal(ctx context.Context, area, id string) (ops.Proposal, e
 	return row.proposal()
 }
 
-// proposalsInArea limits a query to the proposals about incidents and officers that an area sees.
+// proposalsInArea limits a query to the proposals about incidents that area sees, and the proposals without an incident under that path.
 func proposalsInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("(incident IN (?) OR incident IS NULL AND area >= ? AND area < ?)",
 		incidentsInArea(db.Fresh(q).Table("incidents").Select("id"), area), area, area+string(db.MaxRune))
@@ -215,7 +215,7 @@ func (r *Reader) RuleProposal(ctx context.Context, district string, version int)
 	return nil, rules.District{}, nil
 }
 
-// WithdrawProposal declines a pending proposal without a second person. name is who withdraws it.
+// WithdrawProposal declines and audits a pending proposal of any area on behalf of the person called name. It refuses a decided one.
 func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readProposalRow(db.ForUpdate(tx), "", id)

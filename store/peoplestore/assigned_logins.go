@@ -24,7 +24,7 @@ func (r *Reader) AssignedUser(ctx context.Context, login string) (string, error)
 	return row.UserID, err
 }
 
-// AssignedLogin returns the single sign-on login that an administrator has bound to an account, and whether single sign-on was used.
+// AssignedLogin returns the single sign-on login assigned to an account, or "". signedIn says whether a sign-in has bound an identity.
 func (r *Reader) AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error) {
 	return readAssignedLogin(r.db.Read(ctx), user)
 }
@@ -87,8 +87,8 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 		Changes: []record.AuditChange{{Name: "登录名", Before: before, After: login}}})
 }
 
-// restartControlPeriod makes the record.ControlDays of an account's unverified controls of a kind (see controlRow) count from now, if the
-// context has an actor. It runs at a new binding and again at the first sign-in, so that waiting does not end the control.
+// restartControlPeriod makes an account's unverified controls of a kind (see controlRow) last record.ControlDays from now. It does nothing
+// without an audit actor. It runs at a new binding and again at the first sign-in, so that waiting does not end the control.
 func restartControlPeriod(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {

@@ -66,12 +66,13 @@ func workplaceUser(tx *gorm.DB, account string) (string, error) {
 	return row.UserID, err
 }
 
-// ChangeContact updates a user's contact. If the caller binds another user's workplace account, recordUnapprovedReset applies.
+// ChangeContact updates and audits a user's phone, mail or workplace account, and refuses a workplace account that is taken. If the caller
+// binds a workplace account for another user, it records the caller's control (see controlRow) and notifies that user.
 func (s *Store) ChangeContact(ctx context.Context, user string, c record.ContactChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactWithControl(tx, user, c, recordUnapprovedReset) })
 }
 
-// changeContactWithControl changes a contact. For a new workplace account it calls control and restarts the control period.
+// changeContactWithControl is changeContact. If that binds a workplace account, it calls control to record it, then restartControlPeriod.
 func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
 	bound, err := s.changeContact(tx, user, c)
 	if err != nil || !bound {

@@ -70,7 +70,8 @@ func recordControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	return db.ErrorOf(tx.Create(&row), "record who controls the account")
 }
 
-// claimAccount records that the caller has replaced the password that another user had set, and reports whether there was such a password.
+// claimAccount starts the period of the controls over user that waited for the holder to replace a password set by another user, and
+// reports whether there were any. It does nothing unless the caller is user.
 func claimAccount(tx *gorm.DB, user string) (bool, error) {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User != user {
@@ -90,7 +91,7 @@ func notifyOfReset(tx *gorm.DB, user string, kind record.ControlKind, from strin
 		To: procedure.Holder{Unit: holder.Home, User: user}})
 }
 
-// recordUnapprovedReset records the caller's control over an account reset without a second person, and notifies the holder.
+// recordUnapprovedReset notifies user that the caller alone has reset the account, and calls recordControl. It skips the same callers.
 func recordUnapprovedReset(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
@@ -200,7 +201,7 @@ func (s *Store) MarkControls(ctx context.Context, number string, marks []record.
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows), "mark the case")
 }
 
-// ControlMarks returns the marks of a case, in the order of their controls.
+// ControlMarks returns the steps of a case that MarkControls has recorded, each with its control, the oldest control first.
 func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error) {
 	var rows []controlMarkRow
 	if err := r.db.Read(ctx).Where("case_number = ? AND shared", number).Order("step").Find(&rows).Error; err != nil {

@@ -187,8 +187,8 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 		c.Title, len(tasks), strings.Join(examples, "、"), what)
 }
 
-// rewriteAppointments gives each appointment to a custom post one row for each duty. The rows of a removed duty are deleted, not ended:
-// a stage asks every unit of the district that has ever had its role. An appointment that is over keeps its title and gains no duty.
+// rewriteAppointments replaces the rows of each appointment to c by those of appointmentRows, and renews the inherited posts. The rows of
+// a removed duty are deleted, not ended, because a stage asks every unit of the district that has ever had its role.
 func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	var rows []postRow
 	if err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error; err != nil {
@@ -216,7 +216,8 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	return nil
 }
 
-// appointmentRows returns the rows that one appointment has under a changed custom post. A new duty begins today.
+// appointmentRows returns the rows that replace held, the rows of one appointment, under the changed custom post c. A new duty begins
+// today, unless it takes the place of the first row, whose id and first day it keeps. An appointment that is over gains no duty.
 func appointmentRows(held []postRow, c record.CustomPost, today string) []postRow {
 	first := held[0]
 	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !slices.Contains(c.Roles(), procedure.Role(p.Role)) })

@@ -68,7 +68,7 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 	})
 }
 
-// RevokeDelegation ends a delegation at a moment of case time.
+// RevokeDelegation ends a delegation at once, at the case time at, and audits that. It returns CodeDelegation if it is unknown or revoked.
 func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := tx.Model(&delegationRow{}).

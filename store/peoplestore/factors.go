@@ -32,7 +32,7 @@ func (recoveryRow) TableName() string { return "factor_recoveries" }
 // factorOwner returns the associated data that ties an encrypted TOTP secret to its user.
 func factorOwner(user string) string { return "factor " + user }
 
-// Factor returns a user's second factor, or the zero value.
+// Factor returns a user's decrypted second factor, or the zero value if there is none. It sets Lost if the secret cannot be decrypted.
 func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) {
 	row, found, err := db.Optional[factorRow](s.db.Read(ctx).Where("user_id = ?", user), "the second factor")
 	if !found {

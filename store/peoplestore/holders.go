@@ -12,9 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Holders resolves a seat of a case to its holders, in the order of their unit codes. A vacant post is returned too: it causes an incident,
-// and its unit is never skipped. A seat in the district means the enabled units that have such a post, unless it says EveryUnit. For all
-// other seats the units are given, and are returned even without the post.
+// Holders resolves a seat of a case to one holder for each unit of seatUnits, or to persons if the seat asks for them (see expandToPeople).
+// A vacant post is returned too: it causes an incident, and its unit is never skipped. The role Service resolves to external systems.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if q.Seat.Role == procedure.Service {
 		return r.systems.ServiceHolders(ctx, q)
@@ -57,7 +56,7 @@ func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 	})
 }
 
-// seatUnits returns the units in which the holders of a seat are looked for.
+// seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even without the post.
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
@@ -109,7 +108,8 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]stor
 	return rows, db.ErrorOf(result, "read streets")
 }
 
-// unitsWithPost returns the district's enabled units that have ever had the seat's role; with Seat.EveryUnit, all of its level too.
+// unitsWithPost returns the district's enabled units that have ever had the seat's role and, with Seat.EveryUnit, all other enabled units
+// of the role's level. It filters the result with narrowForJoinedStreets.
 func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	district, err := r.core.Unit(ctx, q.District)
 	if err == nil && district.Joined {
@@ -133,8 +133,7 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]sto
 	return r.narrowForJoinedStreets(ctx, q, district, rows)
 }
 
-// Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, and is the named one if the
-// holder names a person.
+// Manned reports whether an enabled user holds the post of h on a civil day. If h names a person, that user must be the one.
 func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
 	people, err := r.Incumbents(ctx, h, day)
 	return len(people) > 0, err

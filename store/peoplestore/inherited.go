@@ -43,7 +43,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 	return db.Upsert(tx, rows, "id")
 }
 
-// requireOwnPost refuses to change a post of a merged unit.
+// requireUnmergedUnit refuses if the unit of the post p has been merged, because its posts then follow those of its successor.
 func requireOwnPost(tx *gorm.DB, p postRow) error {
 	units, err := store.UnitsByCode(tx, []string{p.Unit})
 	if u := units[p.Unit]; err == nil && u.MergedInto != "" {

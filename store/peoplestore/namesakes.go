@@ -32,8 +32,8 @@ func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) 
 	return err
 }
 
-// distinctPost returns the title of the user's posts, if they all have the same and it does not occur in others. One of several titles
-// would be read as the post in which the user acted.
+// distinctPost returns the title that all posts in own share, or "" if their titles differ or a post in others has it too. One of several
+// titles would be read as the post in which the user acted.
 func distinctPost(own, others []record.Post) string {
 	own = slices.DeleteFunc(slices.Clone(own), func(p record.Post) bool { return p.Title() == "" })
 	if len(own) == 0 {
@@ -47,7 +47,7 @@ func distinctPost(own, others []record.Post) string {
 	return title
 }
 
-// namesakeTitle returns the qualified name of a user who has a namesake, and nothing for any other.
+// namesakeTitle returns the user's name with its qualifier if the user has a namesake in the district, and otherwise "".
 func (r *Reader) namesakeTitle(ctx context.Context, login string) (string, error) {
 	u, _, err := r.UserByLogin(ctx, login)
 	if u.Qualifier == "" {

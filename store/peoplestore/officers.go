@@ -38,7 +38,7 @@ func LockAdmins(tx *gorm.DB) error {
 	return db.Wrap(err, "lock the administrators")
 }
 
-// requireAdmin refuses if no administrator is responsible for the area of a unit on a day.
+// requireAdmin returns a conflict error unless, on day, an enabled administrator governs the unit's area or an area above it.
 func requireAdmin(tx *gorm.DB, unit, day string) error {
 	var own store.UnitRow
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
@@ -89,8 +89,8 @@ func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
 		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 
-// SettleProposedChange applies request, the JSON of a proposed change to an officer or the rules, if p is confirmed. In either case
-// it returns request without the password's hash, for storing.
+// SettleProposedChange applies the change in request if proposal p is confirmed. request is the JSON of a record.Watched, a change
+// to an officer or to the rules. Whether p is confirmed or not, it returns request without the password's hash, for storing.
 func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {
@@ -145,7 +145,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 	return s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
 }
 
-// endOpenPost makes day the last day of a post, unless the post has ended by then already.
+// endPostUnlessEnded calls endPost to make day the last day of a post, unless its term already ends on or before that day.
 func endOpenPost(tx *gorm.DB, id, day string) error {
 	var ended int64
 	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {

@@ -13,14 +13,14 @@ import (
 	"gongzhi/store/db"
 )
 
-// SavePost adds a post (岗位), under a new id unless it has one, or changes the one of the same id. One without a user is vacant: the
-// unit has it and nobody holds it.
+// SavePost stores a post (岗位) with savePost: it replaces the post of the same id or adds one, with a new id if p has none. A post
+// without a user is vacant.
 func (s *Store) SavePost(ctx context.Context, p record.Post) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return savePost(tx, p) })
 }
 
-// savePost validates, stores and audits a post, and makes its unit the user's home unit. It refuses a new post that breaks the
-// separation of duties.
+// savePost validates, stores and audits a post, makes its unit the user's home unit, and renews the unit's inherited posts. It
+// refuses a post of a merged unit, and a new post that breaks the separation of duties.
 func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
@@ -88,7 +88,7 @@ func (s *Store) EndPost(ctx context.Context, id, day string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
 }
 
-// endPost makes day the last day of a post, and audits it. It refuses to end the post of an area's last administrator.
+// endPost makes day a post's last day, and audits that. It refuses a merged unit's post, and that of an area's last administrator.
 func endPost(tx *gorm.DB, id, day string) error {
 	last, err := calendar.ParseDate(day)
 	if err != nil {
@@ -128,7 +128,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	return auditPost(tx, old, now)
 }
 
-// postQuery starts a sorted query of posts with their units' names. It omits the inherited posts that inheritedInUse hides.
+// postQuery starts a sorted query of posts with their units' names. It omits inherited posts that are not in use (inheritedInUse).
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
 	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
 		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")
@@ -143,7 +143,7 @@ func heldOn(q *gorm.DB, day string) *gorm.DB {
 	return q.Where("posts.from_day <= ?", day).Where("posts.to_day = ? OR posts.to_day >= ?", "", day)
 }
 
-// Post finds a post by its id; CodePost when there is none.
+// Post returns the post with this id, or a not-found error with the code CodePost.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
 	return db.Get(r.postQuery(ctx).Where("posts.id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"), postRow.post)
 }

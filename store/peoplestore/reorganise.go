@@ -88,9 +88,9 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// JoinPosts handles the district-level posts of a street that joins a district. Its administrator, operator and auditor would
-// govern the whole district, so their posts end where the district has its own; otherwise they become trusted in the district.
-// The other posts stay for the running cases: see narrowForJoinedStreets.
+// JoinPosts ends the posts of a joining street's administrator, operator and auditor if the district has its own, since they would
+// govern the whole district. If the district has none, the street's officer keeps the post, and widenTrust applies. The street's
+// other district-level posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
 	posts, err := unendedPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
@@ -131,7 +131,7 @@ func JoinPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// MoveTrust updates the paths of moved areas in which first officers are trusted.
+// MoveTrust gives each controlRow.Anchor, the area in which a user is trusted as a first officer, the new path of its moved unit.
 func MoveTrust(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		if err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error; err != nil {
@@ -141,7 +141,7 @@ func MoveTrust(o *store.Reorganiser) error {
 	return nil
 }
 
-// widenTrust extends the trust in a first officer of a joining street to the whole district.
+// widenTrust changes the area in which user is trusted as a first officer (controlRow.Anchor) from the joining street to its district.
 func widenTrust(o *store.Reorganiser, user string) error {
 	street := o.After[o.Unit]
 	result := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street))

@@ -62,7 +62,7 @@ func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, e
 	return db.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil
 }
 
-// End ends sessions by the hashes that OfUser returns. Their rows stay until no request can still be running in them.
+// End expires the sessions whose token hashes (see OfUser) are in names, and erases their data. Sweep deletes their rows later.
 func (x Sessions) End(ctx context.Context, names ...string) error {
 	result := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
 		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())})

@@ -60,12 +60,12 @@ func (r postRow) post() (record.Post, error) {
 	return p, nil
 }
 
-// CreateUser adds an account with the hash of its password; CodeUserExists when the login is taken.
+// CreateUser adds an account with the hash of its password. It returns a conflict error (CodeUserExists) if the login is taken.
 func (s *Store) CreateUser(ctx context.Context, u record.User, passwordHash string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.createUser(tx, u, passwordHash) })
 }
 
-// createUser validates, inserts and audits an account, and records that its creator controls it. It refuses a login that is taken.
+// createUser validates, inserts and audits an account, and records that its creator could sign in to it. It refuses a taken login.
 func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) error {
 	if u.ID == "" || u.Name == "" {
 		return db.Invalid(store.CodeUser, "账号和姓名不能为空")
@@ -103,9 +103,9 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
 }
 
-// ChangeUser updates only the fields of an account that c sets, so concurrent changes do not overwrite each other. Setting another
-// user's password records a control and notifies the holder; setting one's own calls claimAccount. A disabled account keeps
-// its posts, but cannot act in them.
+// ChangeUser updates only the fields of an account that c sets (see changeUser), so concurrent changes do not overwrite each other.
+// Setting another user's password records that the caller could sign in as that user, who is notified. Setting one's own records
+// that a password given by somebody else is replaced. A disabled account keeps its posts, but cannot act in them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if c.PasswordHash != nil {
@@ -174,7 +174,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	return auditUser(tx, old, c)
 }
 
-// UserByLogin finds an account with all its posts and the hash of its password; CodeUser when there is none.
+// UserByLogin returns the account with this login, with all its posts, and its password's hash; or a not-found error (CodeUser).
 func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, string, error) {
 	row, err := db.One[userRow](r.db.Read(ctx).Where("id = ?", id), "the user", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id))
 	if err != nil {

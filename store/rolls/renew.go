@@ -24,8 +24,8 @@ type Column struct {
 	Renew func(row []string, value string) (string, seal.Age)
 }
 
-// Column returns the Column for a table's column "body", which holds results of Roll.Seal. key names the primary key's columns, the
-// roll's name first; whose maps their values to the argument whose of Seal.
+// Column describes, for re-encryption, a table's column "body", which holds results of Roll.Seal. key lists the primary key's columns,
+// the first of which holds the roll's name. whose computes, from a row's key values, the row identifier that was passed to Seal.
 func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
 	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
 		return s.NamedRoll(row[0]).Renew(whose(row), value)
@@ -49,7 +49,7 @@ func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
 	return Renewed(sealed, r.EncryptAgent(name))
 }
 
-// Renewed returns current, a value's deterministic form under the current key, with seal.Current if stored equals it, else seal.Former.
+// Renewed returns current, the value as the current key encodes it, with the age of stored: Current if both are equal, else Former.
 func Renewed(stored, current string) (string, seal.Age) {
 	if stored == current {
 		return current, seal.Current

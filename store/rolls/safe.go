@@ -99,5 +99,5 @@ func (s *Safe) NamedRoll(name string) Roll {
 	return Roll{name, ring, ring.Cipher()}
 }
 
-// Lock returns the cipher for a purpose. The safe must be unlocked.
+// Lock returns the cipher whose keys are derived for purpose; it does not lock the safe. Unlock must have been called before.
 func (s *Safe) Lock(purpose string) seal.Lock { return s.ring.Lock(purpose) }

@@ -120,8 +120,8 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 
 const numbersPerQuery = 500
 
-// ReadMatching reads up to limit rows of a query, which must list people by number, starting above after. With a text, it reads only the
-// people whom Find returns for it.
+// ReadMatching returns up to limit rows of query; if text is not empty, only those of the people whom Find returns for text and after.
+// query itself must sort by the person's number (the column "no"), and select only the numbers above after.
 func ReadMatching[R any](r Roll, tx *gorm.DB, text, after string, limit int, query func() *gorm.DB) ([]R, error) {
 	var rows []R
 	if text == "" {

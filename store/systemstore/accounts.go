@@ -76,7 +76,7 @@ func readService(q *gorm.DB, code string) (record.ServiceAccount, error) {
 	return found[0], nil
 }
 
-// lockService is readService for a transaction that changes the account, its tokens or its subscriptions.
+// lockService returns a service account and locks its row, for a transaction that changes it, its tokens or its subscriptions.
 func lockService(tx *gorm.DB, code string) (record.ServiceAccount, error) {
 	var codes []string
 	if err := db.ForUpdate(tx).Model(&serviceRow{}).Where("code = ?", code).Pluck("code", &codes).Error; err != nil {
@@ -90,12 +90,12 @@ func (r *Reader) ServiceAccount(ctx context.Context, code string) (record.Servic
 	return readService(r.db.Read(ctx), code)
 }
 
-// ServiceAccounts lists the service accounts of the subtree with a path, or all for an empty one.
+// ServiceAccounts returns the service accounts of the units at or below the path area, or all accounts if area is empty.
 func (r *Reader) ServiceAccounts(ctx context.Context, area string) ([]record.ServiceAccount, error) {
 	return readServices(r.db.Read(ctx).Where("units.path >= ? AND units.path < ?", area, area+string(db.MaxRune)))
 }
 
-// CreateServiceAccount adds a service account. The caller of the context is noted as its grantor.
+// CreateServiceAccount adds and audits a service account, with the audit actor in ctx as its grantor. It refuses a code that is taken.
 func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccount) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := newServiceRow(tx, a)
@@ -184,8 +184,8 @@ func (r *Reader) serviceByUser(ctx context.Context, user string) (*record.Servic
 	return &found[0], nil
 }
 
-// ServiceHolders returns the service account that a seat names as its only holder, if the account belongs to the case's district
-// or to the city above it.
+// ServiceHolders returns, as the only holder, the service account that q.Seat.User names, even a disabled one. It returns no holder
+// if the account does not exist, or belongs neither to the case's district nor to the city above it.
 func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	a, err := r.serviceByUser(ctx, q.Seat.User)
 	if a == nil {
@@ -198,8 +198,8 @@ func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]pr
 	return []procedure.Holder{{Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title(), User: a.User(), UserName: a.Name}}, nil
 }
 
-// ServiceIncumbents returns the service account with a user id as a person, if it may answer tasks. The person has no units:
-// recusal is for people.
+// ServiceIncumbents returns the service account with this user id as the only Person, or none if it is unknown or may not answer
+// tasks. The Person has no units, because recusal applies only to people.
 func (r *Reader) ServiceIncumbents(ctx context.Context, user string) ([]procedure.Person, error) {
 	a, err := r.serviceByUser(ctx, user)
 	if a == nil || !a.CanAnswer() {

@@ -73,7 +73,7 @@ func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push
 	})
 }
 
-// endPause ends the delay that a subscription's receiver has asked for.
+// endReceiverDelay ends the delay that a subscription's receiver has asked for. It does not resume a paused subscription.
 func endPause(tx *gorm.DB, subscription string) error {
 	result := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0)
 	return db.ErrorOf(result, "end the pause of the subscription")
@@ -98,8 +98,8 @@ func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until t
 	return &p, err
 }
 
-// SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since. It also ends or delays the
-// subscription if the receiver has asked for that.
+// SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since. Even then, it ends or delays the
+// subscription if the receiver has asked for that. Only the last maxLoggedAttempts attempts are kept.
 func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutcome) error {
 	log := append(p.Attempts[max(0, len(p.Attempts)-maxLoggedAttempts+1):], o.Attempt)
 	attempts, err := db.Encode(log)
@@ -176,7 +176,8 @@ func (r *Reader) Pushes(ctx context.Context, subscription string, state record.P
 	return page, err
 }
 
-// PushTroubles returns, by subscription, the counts of waiting, failing and failed pushes, tests apart, and the oldest one's error.
+// PushTroubles returns, by subscription, the numbers of waiting, failing and failed pushes and the last error of the oldest one with
+// a failure. Test pushes are left out. Failing stays 0 until the subscription's waiting pushes have two failures in total.
 func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTrouble, error) {
 	var rows []struct {
 		Subscription             string

@@ -30,7 +30,7 @@ type workplaceSendRow struct {
 
 func (workplaceSendRow) TableName() string { return "workplace_sends" }
 
-// microsOrNever stores the zero time as db.Never, and momentOrZero reads it back.
+// microsOrNever returns t in Unix microseconds, or db.Never for the zero time. momentOrZero is its inverse.
 func microsOrNever(t time.Time) int64 {
 	if t.IsZero() {
 		return db.Never
@@ -123,8 +123,8 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	return list, wrapWorkplaceError("claim the receipts", err)
 }
 
-// SettleReceipt stores how often a message's receipt was checked, and when to check next. If the delivery is in the state sent, a
-// non-empty reason is stored on it, and failed then marks it as failed.
+// SettleReceipt stores how often a message's receipt was checked, and when to check next. If reason is not empty and the message's
+// delivery is in the state "sent", it also stores reason on the delivery and, if failed is set, changes that state to "failed".
 func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
 	return wrapWorkplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error

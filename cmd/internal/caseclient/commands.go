@@ -28,7 +28,7 @@ type options struct {
 	pause  time.Duration
 }
 
-// Command returns `case` with its subcommands.
+// Command returns the command `gongzhi case`, whose subcommands start, list, show and watch cases through a server's API.
 func Command(getenv func(string) string) *cobra.Command {
 	return newCaseCommand(&options{getenv: getenv, pause: time.Second})
 }
@@ -70,7 +70,7 @@ func argumentRange(least, most int) cobra.PositionalArgs {
 	}
 }
 
-// casePath returns the API path of a case for a typed number, which may be full-width. It refuses an empty number or a slash.
+// casePath returns the API path for a case number as a user typed it, also in full-width. It refuses one that is empty or has a slash.
 func casePath(typed string) (string, error) {
 	number := strings.TrimSpace(width.Fold.String(typed))
 	if strings.Trim(number, ".") == "" || strings.Contains(number, "/") {

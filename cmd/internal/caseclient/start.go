@@ -117,7 +117,8 @@ type filing struct {
 	in   cases.CaseInput
 }
 
-// attach uploads files (paths) and papers (each field=path), puts the ids of papers into form, and sets f.in.Files and f.in.Form.
+// attach uploads the general attachments at the paths in files, and puts their ids into f.in.Files. It also uploads papers, each
+// written field=path, and puts their ids into those fields of form, which must be unset. It then encodes form into f.in.Form.
 func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, files, papers []string) (err error) {
 	for _, name := range files {
 		id, err := f.upload(ctx, name)
@@ -147,7 +148,7 @@ func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, fi
 	return err
 }
 
-// upload uploads a local file as an attachment and returns its ID. The same seed, name and content give the same attachment.
+// upload uploads the file at path name as an attachment and returns its ID. The same f.seed, file name and content give the same ID.
 func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -182,7 +183,8 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	return stored.ID, nil
 }
 
-// send files the case and polls, once per pause, until the engine confirms it. After maxConfirmationPolls the result stays pending.
+// send files the case, and then polls at intervals of pause until the engine confirms or refuses it. After maxConfirmationPolls
+// polls or a failed one, it returns the pending result without an error.
 func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.FilingResult, _ error) {
 	body, err := json.Marshal(f.in)
 	if err != nil {

@@ -73,7 +73,7 @@ type watcher struct {
 
 const eventsPage = 500
 
-// followCase prints the record of a case from its beginning, and returns when the case has ended.
+// followCase prints all events of a case until it ends, then a summary unless w.json. After one success, w.api retries forever.
 func (w watcher) followCase(ctx context.Context, number string) error {
 	path, err := casePath(number)
 	if err != nil {

@@ -23,8 +23,8 @@ const (
 	maxSettingsSize = 1 << 20
 )
 
-// ReadSettings sets the unset environment variables from the files env and own in settingsFolder, or else from the file that
-// GONGZHI_ENV_FILE names. It changes the process's environment because libraries read it too (AWS_…, OTEL_…, SSL_CERT_FILE).
+// ReadSettings sets unset environment variables from the file that GONGZHI_ENV_FILE names or, without one, from the file "env" and
+// the files named in own, all in settingsFolder. It changes the environment because libraries read it too (AWS_…, OTEL_…).
 func ReadSettings(own ...string) error {
 	values, err := readSettings(settingsFolder, own, os.Environ(), os.Stderr)
 	for name, value := range values {
@@ -41,7 +41,8 @@ func ReadNamedSettings() error {
 	return ReadSettings()
 }
 
-// readSettings returns the variables that environ lacks from the files env and own in folder, or from GONGZHI_ENV_FILE if that is set.
+// readSettings reads the files that ReadSettings describes, with folder as settingsFolder, and returns the variables that environ
+// lacks, except GOGC and GOMEMLIMIT. A later file overrides an earlier one, and a file that is missing from folder is skipped.
 func readSettings(folder string, own, environ []string, warn io.Writer) (map[string]string, error) {
 	set := map[string]string{}
 	for _, e := range environ {
@@ -114,7 +115,7 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 var withoutSettings = []string{"case", "help", "version", "completion", cobra.ShellCompRequestCmd, "demo", "black-out", "staff table",
 	"verify archive", "verify checkpoint", "verify receipt", "verify vote"}
 
-// Before runs load before each command of root that depends on the settings.
+// Before sets root's PersistentPreRunE so that load runs before every command except those listed in withoutSettings.
 func Before(root *cobra.Command, load func(*cobra.Command) error) {
 	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
 		if !usesSettings(c) {

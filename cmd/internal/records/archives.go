@@ -59,7 +59,7 @@ func redactArchiveCommand() *cobra.Command {
 	return c
 }
 
-// openArchive opens a case archive and verifies its signature, against the public key if given. Read attachments before closing it.
+// openArchive opens the archive file name and verifies its signature, against key if set. Close the Closer after reading attachments.
 func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	file, err := os.Open(name)
 	if err != nil {

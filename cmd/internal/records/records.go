@@ -31,7 +31,7 @@ func Commands(url string) []*cobra.Command {
 
 // database is where a command that works on the record finds it: a data folder, or an address.
 type database struct {
-	data, url string        // flags
+	data, url string        // the values of the flags --data and --database
 	known     string        // the address in the environment: it may hold a password and is never printed
 	verifies  bool          // the command only checks the record, which an auditor does without the key
 	cfg       config.Config // set by withStore
@@ -128,7 +128,7 @@ func verifyCommand(url string) *cobra.Command {
 	return verify
 }
 
-// verifyAll verifies the hash chains and attachments of all cases and the audit log, and then the results of the cases.
+// verifyAll verifies the audit log and every case's hash chain and attachments, and then lists the cases whose results break the rules.
 func (d *database) verifyAll(c *cobra.Command) error {
 	return d.withUnlockedStore(c, func(s *stores.Store) error {
 		if d.url+d.known == "" {
@@ -145,7 +145,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 	})
 }
 
-// withUnlockedStore is withStore that also unlocks the store if the installation's keys are available.
+// withUnlockedStore is like withStore, but first lets the store decrypt its data if the installation's keys are available.
 func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) error) error {
 	return d.withStore(c, func(s *stores.Store) error {
 		if _, err := keyring.Unlock(c.Context(), s, d.cfg.Keys()); err != nil {
@@ -155,7 +155,7 @@ func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) e
 	})
 }
 
-// printVerification prints the result of verifying a hash chain under the heading of, and returns an error if the chain is broken.
+// printVerification prints the result v of verifying a hash chain, and returns an error if it is broken. Its argument "of" is the heading.
 func printVerification(out io.Writer, of string, v record.Verification) error {
 	fmt.Fprintf(out, "%s：%d 条记录，链尾 %s\n", of, v.Events, v.Head)
 	for _, b := range v.Broken {

@@ -18,7 +18,7 @@ type tableFile struct {
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
-// readWithAnswers calls once, which parses the table and returns questions about it, until f.answers answers no further question.
+// readWithAnswers calls the table parser once repeatedly, adding the answers from f.answers to its questions, until no answer is new.
 func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table.Question, error)) error {
 	answers := map[string]string{}
 	for {
@@ -42,7 +42,7 @@ func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table
 	}
 }
 
-// printSummary prints how a table was read, and refuses one with open questions or rejected rows.
+// printSummaryOrRefuse prints how a table was read, and returns an error if the table has open questions or rejected rows.
 func printSummary(out io.Writer, s table.Summary) error {
 	if err := requireAnswers(out, s.Questions); err != nil {
 		return err

@@ -67,7 +67,7 @@ func findVoteNumber(start []byte) string {
 	return ""
 }
 
-// readCheckpoints reads checkpoint files. From a folder, which may have those of many polls, it takes only those of the poll number.
+// readCheckpoints returns the texts of the checkpoint files at paths. From a folder it takes only those of the poll with this number.
 func readCheckpoints(paths []string, number string) ([]string, error) {
 	var kept []string
 	for _, path := range paths {

@@ -242,7 +242,7 @@ func (f formFormatter) formatObject(s schema, values map[string]any, path string
 	return strings.Join(parts, "；")
 }
 
-// formatList returns a list as text: files as their count, over 12 communities by street, objects as numbered lines, others with 、.
+// formatList formats a list: files as a count, more than 12 communities grouped by street, objects as numbered lines, others joined by 、.
 func (f formFormatter) formatList(s schema, values []any, path string) string {
 	if f.widgets[path] == string(procedure.FieldFile) && len(values) > 0 {
 		return fmt.Sprintf("%d 份", len(values))

@@ -79,7 +79,7 @@ func LettersOf(c document.Case) (all []*Letter, _ error) {
 	}), nil
 }
 
-// Document returns the letter as a printable document. A replaced letter is marked as used, and is not printed together with others.
+// Document returns the letter as a printable document. A replaced letter gets 已被替换 in its title, and Used, which bars bulk printing.
 func (l *Letter) Document(c document.Case, filings Filings) document.Document[LetterText] {
 	d := document.Document[LetterText]{ID: strconv.FormatInt(l.event.Seq, 10), Title: l.Title, At: l.event.At, Used: l.replacedBy != nil,
 		Data: func(ctx context.Context) (LetterText, error) {
@@ -160,7 +160,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	return nil
 }
 
-// validityNote returns the note that the letter was replaced, replaces another, or has lost its private fields; usually "".
+// validityNote returns a note if l was replaced, replaces another letter, or quotes private fields that were erased; otherwise "".
 func (l *Letter) validityNote(erased bool) (text string) {
 	named := func(l *Letter) string {
 		return procedure.WithoutWeekdays(calendar.DateOf(l.event.At).Long()) + "出具的 " + l.no + " 号文书"
@@ -183,8 +183,8 @@ type answer struct {
 	unit, opinion string
 }
 
-// decisiveAnswers returns the answers of a stage's last round that ended before the event numbered before. Where they differ, it
-// returns only those that match the stage's result. Answers of added signers and helpers are left out.
+// decisiveAnswers returns the answers in the last round of a stage that ended earlier than the event with Seq before. If some answers
+// match the stage's result, it returns only those. Answers of added signers and helpers are left out.
 func decisiveAnswers(c document.Case, stage string, before int64) (ended []answer) {
 	var open []answer
 	for _, e := range c.Events {

@@ -53,14 +53,14 @@ func endingRows(c document.Case) []opinion {
 	return nil
 }
 
-// wasNotNeeded reports whether a task was closed before any reminder card because it had become moot or its case had ended.
+// wasNotNeeded reports whether t was dropped because it became moot or its case ended, and was neither late nor had a yellow or red card.
 func wasNotNeeded(t cases.TaskView) bool {
 	cause := t.ClosedFor()
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
 }
 
-// describeOutcome returns the label of a task's answer, or why the task closed unanswered. A label that instructs the user (it has
-// 写明) is replaced by the answer's recorded wording. Only the label shows this, because labels differ by district and by case.
+// describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it contains 写明), it returns
+// the answer's recorded wording instead. It has to test the label's text, because labels differ by district and by case.
 func describeOutcome(t cases.TaskView) string {
 	for _, o := range t.Options {
 		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
@@ -85,8 +85,8 @@ func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// tallyStages returns a sentence that counts the answers of each stage with three or more holders, or in which consulted units
-// differ. Only each unit's last round counts.
+// tallyStages returns one sentence per stage that counts its answers by label. It covers only stages with three or more tasks, and
+// consultations whose answers differ. Only each unit's last round counts.
 func tallyStages(tasks []cases.TaskView) (all []string) {
 	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
 		// A unit that was asked again counts once.

@@ -60,7 +60,7 @@ func (open Attachment) copyTo(w io.Writer) (int64, error) {
 	return n, errors.Join(err, r.Close())
 }
 
-// hash returns the salted hash and the size of an attachment.
+// hash reads the attachment, and returns its SHA-256 hash, salted with seed, and its size in bytes.
 func (open Attachment) hash(seed []byte) ([]byte, int64, error) {
 	h := sha256.New()
 	h.Write(append([]byte{ofAttachment}, seed...))
@@ -113,7 +113,7 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 	return a, err
 }
 
-// signedLine computes a file's line in the signed note (hash, number of characters if it is a text, name) and its size in bytes.
+// signedLine returns a file's line in the signed note (hash, number of characters of a text, name), and the file's size in bytes.
 func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 	n, attachment := a.proof.Files[name], a.Attachments[name]
 	content, there := a.Texts[name]
@@ -170,7 +170,7 @@ func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	return verifyFiles(texts, attachments, key)
 }
 
-// verifyFiles checks the signature, and that no file is missing, changed or added. It removes the proof from files.
+// verifyFiles returns the archive if key's signature holds and no file is missing, changed or added. It deletes proofFile from files.
 func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
 	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
@@ -207,6 +207,7 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 	return a, nil
 }
 
+// unzip reads the texts of a zip file and returns openers for its attachments. It refuses duplicate names and oversized content.
 func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments map[string]Attachment, err error) {
 	z, err := zip.NewReader(file, size)
 	if err != nil {

@@ -38,7 +38,7 @@ func privateValues(text []byte, fields []string) (ranges [][]int) {
 // chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs elsewhere by chance.
 var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
 
-// privateTexts returns the distinct values of the named form fields in the archive that have two Chinese characters in a row.
+// privateTexts returns the distinct values of the named form fields. It omits values without two Chinese characters in a row.
 func (a *Archive) privateTexts(fields []string) (texts []string) {
 	for _, content := range a.Texts {
 		for _, at := range privateValues(content, fields) {

@@ -29,7 +29,7 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 	return Planner{calendar: cal, figures: pack.Figures}, err
 }
 
-// withDefaultPeriod returns item with its expected day and Basis set from the rule figure key: so many working days after Since.
+// withDefaultPeriod returns item with its expected day and Basis set. key names the rule figure that gives the working days after Since.
 func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
@@ -37,9 +37,9 @@ func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	return item.withExpectedDay(day)
 }
 
-// TaskItem returns the item of a task that has no deadline, with an expected day from the district's default period. If a task of the
-// stage named by NoLaterThan is due earlier, that day applies, but never one before the next working day. others are the tasks of the
-// case, oldest first.
+// TaskItem returns the item of a task that has no deadline. It is expected one default period after the task was opened or transferred.
+// If the latest task of the stage stage.NoLaterThan is due earlier, that day applies, but at least one working day is allowed.
+// others are the tasks of the case, oldest first.
 func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
 	key := PeriodFigure
 	if stage.Lengthy {

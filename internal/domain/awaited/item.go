@@ -96,7 +96,7 @@ func newCaseItem(c record.Case, reason Reason, since time.Time) Item {
 	return item
 }
 
-// DeadlineItem returns the item of a task that has a deadline.
+// DeadlineItem returns the awaited item of a task that has a deadline. t.Due must not be nil.
 func DeadlineItem(t record.Task) Item {
 	item := newTaskItem(t)
 	item.Deadline = true

@@ -54,7 +54,7 @@ func (p Posts) Follower(c record.Case, duty procedure.Role) procedure.Holder {
 		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.newHolder(c.InitiatorRole, c.Unit)})[0]
 }
 
-// heldInSeat returns the filled posts that match a seat, searching from a holder's unit or from the unit that filed the case.
+// heldInSeat returns the filled posts that match a seat. seat.Where selects the search: from the holder's unit, or from the filer's.
 func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.Holder {
 	switch seat.Where {
 	case procedure.AtDistrict:

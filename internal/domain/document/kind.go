@@ -84,7 +84,7 @@ type Kind struct {
 	data reflect.Type
 }
 
-// Define returns the kind that a spec describes.
+// Define converts a typed Spec to a Kind, in which a document without a title gets that of the spec. It registers nothing.
 func Define[T any](s Spec[T]) Kind {
 	list := func(ctx context.Context, c Case) ([]Document[any], error) {
 		found, err := s.List(ctx, c)

@@ -26,7 +26,7 @@ type Template struct {
 	onePage bool
 }
 
-// Placeholders returns the placeholders of the kind, followed by those of Head.
+// Placeholders returns the kind's own placeholders, and the common ones that every kind has from Head.
 func (k Kind) Placeholders() (own, common []*fill.Field, err error) {
 	if own, err = fill.FieldsOf(k.data); err != nil {
 		return nil, nil, err
@@ -64,7 +64,7 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	return &Template{filler: filler, onePage: k.OnePage}, err
 }
 
-// Accept checks an uploaded template, and returns it without links, fields, comments and the names of its authors.
+// Accept checks an uploaded template, and returns it without links, Word field codes, comments and authors' names. It stores nothing.
 func (k Kind) Accept(upload []byte) ([]byte, error) {
 	clean, err := docx.Clean(upload)
 	if err != nil {

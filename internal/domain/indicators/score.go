@@ -9,15 +9,14 @@ import (
 
 // Period is a range of whole months. Targets are prorated by month.
 type Period struct {
-	First  calendar.Date // of the first month
+	First  calendar.Date // the first day of the first month
 	Months int
 }
 
 // MonthLayout is the time layout of a month.
 const MonthLayout = "2006-01"
 
-// ReadPeriod parses the first and last month of a period of at most twelve. If both are empty, it returns the current
-// year.
+// ReadPeriod parses a period of at most 12 months from its first and last month (2026-01). If both are empty, it returns today's year.
 func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	if from == "" && to == "" {
 		return Period{First: calendar.Date{Year: today.Year, Month: time.January, Day: 1}, Months: 12}, nil
@@ -31,7 +30,7 @@ func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	return Period{First: first, Months: months}, nil
 }
 
-// Last returns the last day.
+// Last returns the last day of the period's last month.
 func (p Period) Last() calendar.Date { return p.First.AddMonths(p.Months).AddDays(-1) }
 
 // Question selects the unit and the period for which a source is counted.
@@ -74,8 +73,8 @@ type Score struct {
 	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
 }
 
-// Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is prorated to p, and
-// a target for each community is multiplied by communities, the unit's number of them (at least 1).
+// Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is prorated to p.
+// If i.Each is set, the target is multiplied by communities, which is the number of communities in the unit (at least 1).
 func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	s := Score{Part: t.Part, Whole: t.Whole, Share: i.Source.Way.Share(), Target: i.Target}
 	if i.Each && !s.Share {
@@ -105,7 +104,7 @@ type Sum struct {
 	Without int `json:"without" doc:"how many indicators have no data"`
 }
 
-// Add adds one indicator's score.
+// Add adds an indicator's points and weight to the sum. An indicator without data adds only to s.Weight and s.Without.
 func (s *Sum) Add(i Indicator, score Score) {
 	s.Weight += i.Weight
 	if !score.Counted {

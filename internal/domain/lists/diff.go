@@ -43,7 +43,7 @@ func equalItems(a, b procedure.ListItem) bool {
 		a.ValidUntil == b.ValidUntil && a.Case == b.Case && a.Conditions == b.Conditions && slices.Equal(a.Communities, b.Communities)
 }
 
-// MergeAdmitted returns brought plus the items of current that cases admitted, which replace brought items of the same number.
+// MergeAdmitted returns the imported items (brought) plus the current items that admission cases added. The latter win on equal numbers.
 func MergeAdmitted(brought, current []procedure.ListItem) []procedure.ListItem {
 	next := slices.Clone(brought)
 	for _, item := range current {

@@ -54,7 +54,7 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 	return r.report.Items, nil
 }
 
-// toItem applies the entry to was, the current item of its number, or returns why it is invalid. The title gives missing keywords.
+// toItem returns the stored item was, updated from e, or why e is invalid. Missing keywords are derived from the title.
 func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why string) {
 	given := procedure.ListItem{No: e.No, Title: strings.Join(strings.Fields(e.Title), " "), Kind: e.Kind, Department: e.Department, Part: e.Part,
 		Frequency: e.Frequency, Basis: e.Basis, Keywords: e.Keywords, ValidUntil: e.ValidUntil}

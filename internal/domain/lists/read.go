@@ -59,9 +59,9 @@ const (
 	untilColumn = 8
 )
 
-// Read parses a list from a file: one table with a column for the kind, or one table for each of the
-// three lists. current are the items in force; an item without a number keeps the one it has there. answers are those
-// to the questions of an earlier check.
+// Read parses a task list from the file called name, and stores nothing. The file has one table with a column for the kind, or one
+// table for each kind. current are the items in force; an item without a number keeps the one that it has there. answers are the
+// user's replies to the questions in an earlier Report.
 func Read(name string, content []byte, current []procedure.ListItem, answers map[string]string) (Report, error) {
 	t, err := table.Read(name, content, spec, answers)
 	if err != nil {
@@ -135,8 +135,8 @@ func (r *reader) readRow(row *table.Row) {
 	r.report.Items = append(r.report.Items, item)
 }
 
-// findKeywords returns keywords for an item that has none in the file, and why they are invalid. It takes those of the current list.
-// Failing that it takes the user's answer or the words of the title, and adds the item to the report's Wordless.
+// findKeywords returns keywords for an item that has none in the file; fault is "" unless they are invalid. It prefers the current
+// list's keywords. Otherwise it takes the user's answer or the words of the title, and adds the item to the report's Wordless.
 func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault string) {
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameKindAndTitle(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {

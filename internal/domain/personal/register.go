@@ -46,7 +46,7 @@ func Load() (Register, error) {
 	return r, nil
 }
 
-// Entries returns all columns and fields that the register names, including duplicates.
+// Entries returns the sorted names of all columns and JSON fields in the inventory, personal or not. It keeps duplicates.
 func (r Register) Entries() []string {
 	var all []string
 	for _, s := range r.Sets {

@@ -38,7 +38,7 @@ const Grace = 30
 // Periods are the retention periods (保存期限) of the parts, in days after their case ends. 0 means for ever.
 type Periods struct{ Phones, Names, Private int }
 
-// Days returns the retention period of a part. Telephone numbers are erased no later than names.
+// Days returns the retention period of a part; 0 means for ever. Telephone numbers are erased no later than names.
 func (p Periods) Days(part Part) int {
 	if part == Private {
 		return p.Private
@@ -76,7 +76,7 @@ func retentionText(days int) string {
 // Erasure is the retention state of one part of one roll. A zero time means not yet.
 type Erasure struct {
 	Part                     Part
-	Ended, Announced, Erased time.Time // Ended: the case
+	Ended, Announced, Erased time.Time // when the case ended, when the erasure was announced, and when it was done
 }
 
 // Hold is a legal hold (暂缓删除): it keeps a roll beyond its periods, for example for a lawsuit.

@@ -24,7 +24,7 @@ type Report struct {
 type line struct {
 	*table.Row
 	record.ImportedRow
-	id       string         // of the register's row; empty: it has no key
+	id       string         // the id of the register's row; empty if the line has no key
 	private  string         // its cells that are not imported: they may tell namesakes apart
 	problems map[int]string // by column; they count only if the register does not have the row as it is
 }
@@ -36,7 +36,7 @@ type reader struct {
 	directory directory
 }
 
-// Read reads the rows of a register from a file. answers resolve the questions of an earlier Report.
+// Read parses the file called name into rows to import, and stores nothing. answers reply to the questions of an earlier Report.
 func Read(name string, content []byte, answers map[string]string, register Register) (Report, error) {
 	r := &reader{Register: register, layout: register.buildLayout(), directory: indexUnitsByName(register)}
 	var err error
@@ -194,7 +194,7 @@ func areaName(own record.Unit) string {
 	return own.Name
 }
 
-// checkConcerned rejects the cell that names the communities concerned, if one of them lies outside the area of the row's unit.
+// checkConcerned rejects the cell in column if it names a community outside the row's unit. Only a street or community is so limited.
 func (r *reader) checkConcerned(l *line, column int) {
 	var code string
 	var codes []string

@@ -72,8 +72,8 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 	return byID
 }
 
-// askSame asks whether keyless lines like l are duplicates or, say, namesakes, and returns true unless the user denies it. Lines
-// with the same about share one question; other is the Chinese name of the row that l equals.
+// confirmDuplicate asks whether the keyless line l duplicates another row, and returns false only if the user says that they differ.
+// The argument about is the question's key: lines with the same key share one answer. other names the other row in Chinese.
 func (r *reader) askSame(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
 		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
@@ -82,7 +82,7 @@ func (r *reader) askSame(l *line, about, other string) bool {
 	return answer != "other"
 }
 
-// handleDuplicates leaves out repeated rows of the file, and rejects both of two rows with one key and different contents.
+// handleDuplicates leaves out repeated lines, asking first if they have no key. It rejects both lines if one key has two contents.
 func (r *reader) handleDuplicates(lines []*line) {
 	first := map[string]*line{}
 	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool { return c.Kind == table.Document })

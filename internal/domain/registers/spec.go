@@ -25,7 +25,7 @@ const (
 type Register struct {
 	flow.Written
 	Definition *flow.Definition
-	Unit       string                 // of the post that imports
+	Unit       string                 // the code of the importing user's unit
 	Units      map[string]record.Unit // those of the district, by code
 	Today      calendar.Date
 
@@ -119,7 +119,7 @@ func (r Register) states() []string {
 	return slices.Concat(r.States, others)
 }
 
-// completeSubject makes c, the column that names a row, required, and adds its other accepted headings.
+// configureNameColumn makes c, the column that names a row, required, adds its other headings, and lets it accept stored people's names.
 func (r Register) completeSubject(c *table.Column) {
 	c.Required, c.Also = true, []string{"名称"}
 	if r.Columns[0].NamesPerson() {

@@ -50,8 +50,8 @@ func indexUnitsByName(r Register) directory {
 	return d
 }
 
-// find returns the unit of a level (empty: any) that a text names, or why there is none. Among units of the same name it prefers one
-// that is in use, then one in the importer's area.
+// find returns the unit that text names at a level (empty: any), or why there is none or several. A disabled or merged unit is
+// returned together with a reason. Among namesakes, find prefers a unit that is in use, then one in the importer's area.
 func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
 	for _, key := range []string{foldText(text), shortNameKey(text)} {
 		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })

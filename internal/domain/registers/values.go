@@ -115,7 +115,7 @@ func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 	return chosen, ""
 }
 
-// pickPhone returns the first number of a cell that the form accepts, or "". A bad number gets a note and rejects no row.
+// pickPhone returns the cell's first valid telephone number, or "". It notes dropped or bad numbers in the report, and rejects no row.
 func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
 	candidates := slices.Concat([]string{whole}, splitAtSeparators(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))

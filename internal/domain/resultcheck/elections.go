@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkSeats checks that an election has not filled more seats than there are.
+// checkSeats adds a finding if an election has filled more seats than there are.
 func (c *checker) checkSeats() {
 	last := c.entries[len(c.entries)-1]
 	m := last.Outcome.Mandates
@@ -67,7 +67,7 @@ func (n nameSet) add(all ...string) {
 
 func (n nameSet) has(name string) bool { return n[identity.FoldName(name)] }
 
-// checkElected reports members of the filed committee who were neither vetted nor written in, or whose election is void.
+// checkElected adds a finding for each newly elected member, once approved, who was neither vetted nor written in, or was declared void.
 func (c *checker) checkElected() {
 	eligible, voided, ballot := nameSet{}, nameSet{}, 0
 	var last ballotResult

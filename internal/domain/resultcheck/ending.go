@@ -57,8 +57,8 @@ func (c *checker) checkEnding() {
 	}
 }
 
-// isOvertaken reports whether the case was closed after this answer but before the ending that the answer leads to. It is false for an
-// answer that leads to another stage, where the order does not matter.
+// isOvertaken reports whether closing the case at the time closed prevented this answer from ending the case in its own way.
+// It is false for an answer that leads to another stage, where the order does not matter.
 func (a answer) isOvertaken(closed time.Time) bool {
 	if a.followed || len(a.option.Then) > 0 || a.option.Effect == procedure.Back {
 		return false
@@ -124,7 +124,7 @@ func (c *checker) listAnswers() []answer {
 	return answers
 }
 
-// settlesStage reports whether the answer to a task leaves nobody in its stage to wait for.
+// settlesStage reports whether answering a task leaves nobody in its stage to wait for. tasks and the set open are keyed by task id.
 func settlesStage(answered procedure.Opened, tasks map[string]procedure.Opened, open map[string]bool) bool {
 	for id := range open {
 		other := tasks[id]

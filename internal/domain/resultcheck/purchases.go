@@ -64,7 +64,7 @@ func (c *checker) checkPurchase() {
 	}
 }
 
-// checkAward reports an award to a void offer or with too few valid offers, and prices that differ from those sealed in round.
+// checkAward adds findings for a void winner, too few valid offers, and prices that differ from the sealed bids of that bidding round.
 func (c *checker) checkAward(notice entry, round int) {
 	f := formAt[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
@@ -86,7 +86,7 @@ func (c *checker) checkAward(notice entry, round int) {
 	}
 }
 
-// findWinners returns the offers that the notice of a result names.
+// findWinners returns those offers whose supplier and price match the winner in an award notice.
 func (c *checker) findWinners(notice entry, offers []bid) []bid {
 	var recorded struct{ Facts *struct{ Winner bid } }
 	c.decode(notice.Event, notice.Fields, &recorded)

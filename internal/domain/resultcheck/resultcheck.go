@@ -66,7 +66,7 @@ func (c *checker) addFinding(code string, at entry, format string, args ...any) 
 	c.findings = append(c.findings, Finding{code, at.Seq, fmt.Sprintf(format, args...)})
 }
 
-// decode unmarshals raw, if not empty, and records the first error.
+// decode unmarshals raw, a part of the event e, into the last argument. It skips an empty raw, and keeps the first error in c.err.
 func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	if len(raw) == 0 {
 		return

@@ -43,8 +43,8 @@ func AdulthoodOf(n identity.Number) Adulthood {
 	return Adulthood{day, day}
 }
 
-// ReadAdulthood returns when a row's person turns 18: from the identity number, else from the column born, else from the column
-// age, taken as the approximate age on day. It rejects a row whose birth date contradicts its number.
+// ReadAdulthood returns when a row's person turns 18, by the identity number n, else the column born, else the column age (an approximate
+// age on day). It rejects the row if the birth date contradicts n, or is unreadable while n gives none. Zero means unknown.
 func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calendar.Date) Adulthood {
 	known := AdulthoodOf(n)
 	cell := row.Cells[born]

@@ -26,7 +26,7 @@ type homeKey struct {
 type Homes struct {
 	*table.Table
 	Places
-	All []*Home // those that are stored first
+	All []*Home // the stored homes first, then those of the file
 	// Twice returns the reason for a row whose home stands in an earlier one.
 	Twice func(first *Home) string
 }
@@ -85,7 +85,7 @@ func mayBeSameHome(a, b *Home) bool {
 	return a != b && a.Code != b.Code && (!known || !also || x == y) && (!a.Row.IsStored() || !b.Row.IsStored())
 }
 
-// NameBuildings gives each building one name: the stored one, or else the shortest of those that the file has.
+// NameBuildings rewrites Home.Building so that each building has one spelling: the stored one, or else the shortest in the file.
 func (h Homes) NameBuildings() {
 	best := map[string]*Home{}
 	keys := map[string]string{} // of each name, most of which come often
@@ -138,8 +138,8 @@ func (h Homes) rejectJoinedDuplicates() {
 	}
 }
 
-// compareStairs asks whether a home without a stair (单元) is the same as one with a stair, such as 1幢 101 and 1幢 1单元 101, and
-// rejects it if so.
+// compareStairs asks whether a home without a stair (单元) is the same as one with a stair, such as 1幢 101 and 1幢 1单元 101. If so,
+// it rejects the row without the stair, or the other row if that home is already stored.
 func (h Homes) compareStairs() {
 	without := func(d *Home) homeKey { return homeKey{d.KeyWithoutStair(), d.Parking} }
 	var lacking []*Home

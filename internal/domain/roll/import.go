@@ -20,8 +20,7 @@ type TableAnswers interface {
 	SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
 }
 
-// Answers returns a unit's stored answers, overridden by those given with this upload. A question about the same headings is thus asked
-// only once.
+// Answers returns a unit's stored answers to import questions, by question ID, overridden by those given with this upload.
 func Answers(ctx context.Context, stored TableAnswers, unit string, given map[string]string) (map[string]string, error) {
 	answers, err := stored.TableAnswers(ctx, unit)
 	if err != nil {

@@ -30,7 +30,8 @@ func isWholeAddress(head, text string) bool {
 	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
 }
 
-// Read fills each row's building, stair, floor and room from its address and estate. It may ask the user and reject rows.
+// Read splits each row's address into its empty building, stair, floor and room cells, unless the row has a building. If the file has
+// several estates, Read prefixes each building with its estate. It clears the cells that it has used, and may ask the user or reject rows.
 func (p Places) Read(t *table.Table) {
 	texts := make([]string, len(t.Rows))
 	for i, row := range t.Rows {
@@ -74,8 +75,8 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 	row.Cells[p.Address] = table.Cell{}
 }
 
-// askNumbers asks whether an address's bare numbers are building, stair or floor, and room, and corrects a if it is the floor. It
-// returns false if the user says that they are none of these.
+// askNumbers asks what the bare numbers of an address such as 1-2-101 mean. If the middle one is the floor, it moves a.Stair to a.Floor.
+// It returns false only if the user refuses every offered reading.
 func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
 	const storey = "floor"
 	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}

@@ -33,8 +33,8 @@ func (r Readings) Read(ctx context.Context, c record.Case) error {
 	return r.WriteDailyAudit(ctx, accessEntry(c, "查看名单"))
 }
 
-// Print records that the caller prints a paginated document with names in it. A request for the first page (after is
-// empty) is always recorded, one for a later page at most once a day.
+// Print records in the audit log that the caller prints names from c's roll; what is the document's name, and after the page cursor.
+// A request for the first page (after is empty) is always recorded, one for a later page at most once a day.
 func (r Readings) Print(ctx context.Context, c record.Case, what, after string) error {
 	if after == "" {
 		return r.WriteAudit(ctx, accessEntry(c, "打印"+what))

@@ -1,6 +1,5 @@
-// Package roll holds what the rolls of polls (清册) and of elections (选民名单) share: the columns, the comparison of homes and
-// the preconditions of an import, the rule that an objection is
-// answered once, and the audit of who has read a roll. Row types and tables belong to each feature.
+// Package roll holds what the rolls of polls (清册) and of elections (选民名单) share: the columns, the comparison of homes, import
+// preconditions, the rule that an objection is answered once, and the audit of readers. Row types and tables belong to each feature.
 package roll
 
 import "gongzhi/procedure"

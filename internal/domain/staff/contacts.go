@@ -30,8 +30,8 @@ func hasContact(row *table.Row) bool {
 	return row.Text(personPhone)+row.Text(personMail)+row.Text(personWorkplace) != ""
 }
 
-// readContact adds to the report the row's changes to u's phone, mail and workplace account, unless u also has a post outside the
-// area. Empty cells change nothing. A bad phone or mail gets a note; a bad workplace account, which signs in, rejects the row.
+// readContact adds to the report the row's changes to u's phone, mail and workplace account, or only a note if u has a post outside
+// Known.Area. Empty cells change nothing. A bad phone or mail gets a note; a bad workplace account (used to sign in) rejects the row.
 func (r *reader) readContact(row *table.Row, u record.User) {
 	old, change := r.known.Contacts[u.ID], r.Contacts[u.ID]
 	phone := r.checkConsistent(row, u, personPhone, r.readPhone(row))
@@ -64,7 +64,7 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	r.Contacts[u.ID] = change
 }
 
-// checkConsistent records and returns value, u's entry in a contact column. It rejects the cell if an earlier row gave u another.
+// checkConsistent remembers and returns value, u's entry in a contact column. It rejects the cell if an earlier row gave u another value.
 func (r *reader) checkConsistent(row *table.Row, u record.User, column int, value string) string {
 	first, seen := r.mentions[personColumn{u.ID, column}]
 	switch {

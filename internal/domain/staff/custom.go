@@ -24,13 +24,12 @@ func findBuiltInRole(title string) (procedure.Role, bool) {
 	return role, found
 }
 
-// CustomDuties returns the duties that a custom post may carry: all but the separated ones (三员分立), whose appointments need a second
-// person.
+// CustomDuties returns the roles that a custom post may carry: all but the separated ones (三员分立), which a second person must approve.
 func CustomDuties() []procedure.Role {
 	return slices.DeleteFunc(procedure.GrantableRoles(), func(r procedure.Role) bool { return slices.Contains(procedure.SeparatedRoles(), r) })
 }
 
-// CheckCustomPost validates the title and duties of a custom post, and returns it with both normalized.
+// CheckCustomPost returns c with its title and duties normalized. It refuses a bad or built-in title, and a duty not in CustomDuties.
 func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) {
 	c.Title = strings.Join(strings.Fields(c.Title), "")
 	if !strings.ContainsFunc(c.Title, unicode.IsLetter) || utf8.RuneCountInString(c.Title) > maxTitle || len(identity.Parts(c.Title)) != 1 {

@@ -54,7 +54,7 @@ type entry struct {
 
 type directory struct {
 	known          Known
-	districts      []string                 // the folded names of the governed ones
+	districts      []string                 // the folded names of the districts in Known.Area
 	units          map[string][]record.Unit // governed and in use, by unitKey
 	users          map[string][]record.User // governed, by folded name
 	loginByAccount map[string]string        // logins, by workplace account in lower case
@@ -136,7 +136,7 @@ func indexKnownStaff(known Known) *directory {
 	return d
 }
 
-// unitKey is a unit's name without what people add or leave out: 梧桐里街道办事处 is 梧桐里街道, and 溪湾区财政局 is 区财政局.
+// unitKey returns a name for matching, without office suffix and district prefix: 梧桐里街道办事处 is 梧桐里街道, 溪湾区财政局 is 财政局.
 func (d *directory) unitKey(name string) string {
 	name = identity.FoldName(name)
 	for _, ending := range []string{"办事处", "人民政府", "居民委员会", "居委会"} {
@@ -170,7 +170,7 @@ func mergeByAccount(listed []Listed) (people []*entry) {
 	return people
 }
 
-// findMissingAccounts lists the administrator's enabled users whose workplace account is closed or absent from people.
+// findMissingAccounts lists the enabled users whom the administrator governs and whose workplace account is closed or absent from people.
 func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	closed := map[string]bool{}
 	for _, e := range people {
@@ -219,8 +219,8 @@ func endsWith(name string, endings ...string) bool {
 	return slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) })
 }
 
-// matchAccount sets the entry's units and its login, existing or new, or else why it is left out. A workplace account can sign in, so
-// a name alone is no match: the phone number or the unit must agree too.
+// matchAccount sets e.units and e.login (of an existing user or a new one), or e.whyLeftOut. A user matches by workplace account, or else
+// by name together with phone number or unit. A name alone is no match, because the workplace account can then sign in as that user.
 func (d *directory) matchAccount(e *entry) {
 	for _, path := range e.departments {
 		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
@@ -266,7 +266,8 @@ func (e *entry) sharesUnitWith(u record.User) bool {
 	})
 }
 
-// useExistingAccount sets e's login, name and unit from u. It leaves e out if u is not the administrator's or no unit is known.
+// useExistingAccount sets e's login, name and unit from u, and notes in e.assumption if the name or unit differs. It sets e.whyLeftOut
+// if the administrator does not govern u, or if no unit is known.
 func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
 		e.whyLeftOut = "已经填在一个不归您管的账号上"
@@ -289,7 +290,7 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	}
 }
 
-// planNewAccount gives the entry an unused login, and leaves it out if it has no unit or no title.
+// planNewAccount marks e as new and reserves an unused login for it. It sets e.whyLeftOut if e has no unit or no job title.
 func (d *directory) planNewAccount(e *entry) {
 	e.isNew, e.login = true, strings.ToLower(e.Account)
 	if _, taken := d.known.Users[e.login]; taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {

@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// askNamesake asks whether a row with an ambiguous unit name means the same unit as the row above, and if so writes that unit's code
-// into the row. It returns false while the question is unanswered, and true if none is needed.
+// askAmbiguousUnit asks whether a row with an ambiguous unit name means the same unit as the row above, and if so writes that unit's code
+// into the row. It returns false only while the question is unanswered.
 func (r *reader) askNamesake(row *table.Row, above placedRow) bool {
 	namesakes := r.unitsNamed(row.Cells[unitName])
 	if len(namesakes) < 2 || row.Cells[unitCode].Text != "" || row.Cells[unitParent].Text != "" ||

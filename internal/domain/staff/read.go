@@ -110,8 +110,8 @@ func (r *reader) readPerson(row *table.Row, unit record.Unit) {
 	}
 }
 
-// readPosts adds to the report the posts that the titles give u in unit, unless u has them already. It rejects an invalid term or
-// title, and the separated roles (三员).
+// readPosts adds the posts that the job titles give u in unit to the report and to r.known, or counts them in r.Same if u has them. It
+// lists posts at a wrong level in r.Misplaced, and rejects the row for an invalid term or title, or a separated role (三员).
 func (r *reader) readPosts(row *table.Row, unit record.Unit, u record.User, titles []string) {
 	splitTerm(row)
 	from, to := cmp.Or(r.readTermDay(row, postFrom), r.known.Today), r.readTermDay(row, postTo)
@@ -159,7 +159,8 @@ func splitTerm(row *table.Row) {
 	}
 }
 
-// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if it is open or rejected. A month is allowed.
+// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if the cell is empty or open-ended. A month means its
+// first day in the start column and its last day in the end column. An unreadable cell rejects the row and gives "".
 func (r *reader) readTermDay(row *table.Row, column int) string {
 	if text := row.Cells[column].Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
 		return ""

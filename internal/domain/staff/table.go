@@ -62,7 +62,7 @@ var levels = map[string]procedure.Level{
 // maxDropList is how many characters a drop-down list of a spreadsheet holds.
 const maxDropList = 255
 
-// Template returns the empty staff .xlsx. Its drop-down lists CustomDuties and as many custom titles as fit in maxDropList.
+// Template returns the empty staff .xlsx. Its list of posts offers CustomDuties, and as many of the custom titles as fit in maxDropList.
 func Template(custom ...string) ([]byte, error) {
 	var roles []string
 	for _, r := range CustomDuties() {

@@ -37,7 +37,7 @@ func (r *reader) findCustomPost(title string, unit record.Unit) (found record.Cu
 	return found, ok
 }
 
-// askTitles asks what each unknown title means, and stores the answers for postsForTitle.
+// askTitles asks which post each unknown job title in rows means, and stores the answers in r.meanings for postsForTitle.
 func (r *reader) askTitles(rows []placedRow) {
 	var unknown []*unknownTitle
 	for _, row := range rows {
@@ -96,8 +96,8 @@ func dutyLabel(role procedure.Role) string {
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
-// suggestAnswer returns the most likely meaning of an unknown job title in a unit of the given level. It suggests a role that can
-// decide cases only for the usual other names of a built-in post.
+// suggestAnswer returns the Choice.Value to suggest for an unknown job title in a unit of the given level. A usual synonym of a built-in
+// post gets that post. Any other title gets a new custom post that cannot decide cases: it only reads, only drafts, or has no duty.
 func suggestAnswer(title string, level procedure.Level) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(title, w) })
@@ -128,8 +128,8 @@ func suggestAnswer(title string, level procedure.Level) string {
 	return asNew
 }
 
-// postsForTitle returns the appointments, based on p, that a job title stands for. If the user has answered that the title is a new
-// custom post, it adds that post to the report. It returns none while that question is open, and why if the title is invalid.
+// postsForTitle returns copies of p with the roles that a job title stands for, or why the title is invalid. If the user has answered that
+// the title is a new custom post, it adds that post to the report. Both results are empty while that question is open.
 func (r *reader) postsForTitle(title string, unit record.Unit, p record.Post) (rows []record.Post, why string) {
 	if role, ok := findBuiltInRole(title); ok {
 		p.Role, p.RoleName = role, role.Title()

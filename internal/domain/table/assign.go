@@ -18,7 +18,8 @@ const (
 	separate  = "separate"
 )
 
-// askWhichHeading asks which of the sheet's columns in cells holds the Spec's column, and returns it, or all if none is chosen.
+// askWhichHeading asks which of the sheet's columns listed in cells holds the Spec's column, and returns the chosen one. It returns all
+// of them if the question is open or the user picks all. It does not ask about a single candidate or a Phone column.
 func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
@@ -84,7 +85,7 @@ func (f *finder) inferFromTitles(b *block) {
 	}
 }
 
-// readSections sets each section's value for a Spec column from its title. It asks about a title that a Word column does not allow.
+// readSections sets each section's value for a Spec column from its title. It asks if a Word column needs a value that the title lacks.
 func (f *finder) readSections(b *block, column int) {
 	c, word := f.spec.Columns[column], b.fixed[column]
 	for _, s := range b.sections {
@@ -114,8 +115,8 @@ func (f *finder) readSections(b *block, column int) {
 // sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
 var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
 
-// askMissing asks where the values of each required column that a block lacks come from, applies the answers, and removes the columns
-// asked about from b.missing. Similar sheets share a question, unless the user separates them.
+// askMissing asks where the values of each required column that b lacks come from, applies the answers, and removes those columns from
+// b.missing. Similar sheets in all share a question. It asks nothing if b lacks more columns than it has, unless Spec.Custom is set.
 func (f *finder) askMissing(b *block, all []*block) {
 	absent := len(b.missing)
 	b.missing = slices.DeleteFunc(b.missing, func(i int) bool {
@@ -198,7 +199,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 // titledPart is a building or a group in a title: 第一居民小组选民登记表.
 var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
 
-// titlePart returns the building or group that a title above the headings names, or "".
+// buildingOrGroupInTitle returns the building or residents' group that a title above the headings names, such as 3号楼, or "".
 func (b *block) titlePart() string {
 	for _, l := range b.above {
 		if part := titledPart.FindString(lineText(l)); part != "" {

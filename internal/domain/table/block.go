@@ -16,14 +16,14 @@ type block struct {
 	headRows []line    // the rows of the headings
 	lines    []line    // below the headings
 	heads    []heading // by column of the sheet
-	foreign  []bool    // by column of the sheet: it belongs to another half
+	foreign  []bool    // by column of the sheet: the column belongs to another block beside this one
 
 	columns  map[int][]int  // by column of the Spec: the columns of the sheet, the main one first
 	fixed    map[int]string // by column of the Spec: one value for all rows
 	missing  []int          // required columns that are not there
 	ticked   map[int]string // by column of the sheet: the word that a mark in it stands for
 	named    bool           // the name of the sheet has given a value
-	declined int            // the column of numbers beside people who are not to be read; 0: none
+	declined int            // the sheet's column right of names that the user chose not to import (their identity numbers); 0: none
 	unused   []int          // columns of the sheet that no column of the Spec has
 
 	records   []record // the lines that are data
@@ -57,7 +57,7 @@ func (b *block) title(at int) string {
 	return columnName(at) + " 列"
 }
 
-// headingsKey joins the headings into the key under which answers about them are found again.
+// headingsKey joins the block's folded headings into a key, under which answers are reused for other tables with the same headings.
 func (b *block) headingsKey() string {
 	var keys []string
 	for _, h := range b.heads {
@@ -70,7 +70,7 @@ func (b *block) headingsKey() string {
 
 const maxBlocks = 100
 
-// findBlocks returns the tables in a sheet, which may stand below or beside each other. It finds them by their heading rows.
+// findBlocks finds the tables of a sheet by their heading rows, below or beside each other. It may ask the user, and stops at maxBlocks.
 func (f *finder) findBlocks(s *sheet) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
@@ -118,7 +118,7 @@ func (f *finder) beginsTable(b *block, l line) bool {
 	return len(found) >= 2 && found[f.spec.Subject] != nil
 }
 
-// splitSideBySide splits a block whose columns are repeated side by side, as on a sheet that is laid out for printing.
+// splitSideBySide returns one block for each group of columns that b repeats side by side, or else b alone. In doubt it asks the user.
 func (f *finder) splitSideBySide(b *block) []*block {
 	best, _ := f.names.find(b.heads)
 	subjects := best[f.spec.Subject]
@@ -164,7 +164,8 @@ func (f *finder) splitSideBySide(b *block) []*block {
 	return all
 }
 
-// matchColumns maps a block's columns to the Spec's by heading or content, asks if several fit, and lists the missing and unused.
+// matchColumns sets b.columns, b.missing, b.unused and b.ticked by matching the sheet's columns to the Spec's, by heading or content.
+// It asks the user if several columns fit, and sets f.Corrected if the headings are those of a file of corrections.
 func (f *finder) matchColumns(b *block) {
 	best, more := f.names.find(b.heads)
 	f.Corrected = f.Corrected || slices.ContainsFunc(b.heads, func(h heading) bool { return h.key() == reasonHead })

@@ -45,8 +45,7 @@ const lostText = "有问号或者空框，可能是保存时丢失了生僻字�
 
 var placeholder = regexp.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 
-// IsPlaceholder reports whether a text is a placeholder for "no value", such as 无 or a dash. Otherwise one person named 无
-// would be the guardian of many.
+// IsPlaceholder reports whether a text means "no value", such as 无 or a dash. Read as a name, 无 would be the guardian of many people.
 func IsPlaceholder(text string) bool {
 	return text != "" && len(text) < 20 && (text[0] < '0' || text[0] > '9') && placeholder.MatchString(strings.TrimSpace(norm.NFKC.String(text)))
 }

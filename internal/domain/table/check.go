@@ -89,8 +89,8 @@ func (c Column) tidyText(text string) string {
 
 func isFormatCharacter(r rune) bool { return r > unicode.MaxASCII && unicode.Is(unicode.Cf, r) }
 
-// fillDown copies values down into the empty cells of a Sparse column that is mostly empty, unless the user answers no when asked. A
-// run ends where an earlier Sparse column has a new value.
+// fillDown fills the empty cells of each Sparse column that is at least half empty with the value above, unless the user answers no.
+// A value is not copied into another sheet, or past a row in which an earlier Sparse column changes.
 func (t *Table) fillDown() {
 	ends := make([]bool, len(t.Rows))
 	for i, c := range t.spec.Columns {
@@ -138,7 +138,8 @@ const maxWords = 20
 // askable matches a text that may be a single word. A cell with two words is ambiguous and is not asked about.
 var askable = regexp.MustCompile(`^[^/／、,，;；0-9]+$`)
 
-// readWords normalizes the cells of Word columns to their allowed values. It asks about other texts, or rejects their rows.
+// readWords normalizes the cells of Word columns to their allowed values. It asks about any other text, and then replaces it, leaves its
+// row out or rejects the row. While the question is open, the cell holds the column's first allowed value.
 func (t *Table) readWords() {
 	for i, c := range t.spec.Columns {
 		if c.Kind != Word {
@@ -199,7 +200,7 @@ func (c Column) wordsAsChoices() []Choice {
 	return choices
 }
 
-// checkCells rejects unusable cells and misplaced identity numbers, and normalises the rest. A bad phone is cleared with a note.
+// checkCells rejects unusable cells and misplaced identity numbers, and normalises the rest. An unusable Phone is cleared with a note.
 func (t *Table) checkCells() {
 	for _, row := range t.Rows {
 		for i, c := range t.spec.Columns {
@@ -225,7 +226,7 @@ func (t *Table) checkCells() {
 // negativeInteger is the one text that may start with a minus sign.
 var negativeInteger = regexp.MustCompile(`^-[0-9]{1,3}$`)
 
-// whyUnusable returns in Chinese why nothing can be read from a cell, or "".
+// whyUnusable returns in Chinese why a cell is unusable in this column (such as too long, a formula or mangled), or "" if it is usable.
 func (c Column) whyUnusable(cell Cell) string {
 	if c.Kind == Prose {
 		cell.Text = strings.Join(strings.Fields(cell.Text), " ")

@@ -26,7 +26,7 @@ var (
 	classSelector = regexp.MustCompile(`\.([\w-]+)(?:[\s>]+t[dh])?$`)
 )
 
-// parseAppearance reads the declarations of a rule or of a style attribute.
+// parseAppearance returns the strike-through, number format, hiding and overflow that CSS declarations set.
 func parseAppearance(declarations string) (a appearance) {
 	for _, m := range cssDeclaration.FindAllStringSubmatch(declarations, 200) {
 		value := strings.ToLower(strings.TrimSpace(m[2]))

@@ -20,8 +20,8 @@ var (
 	dayWithoutYear = regexp.MustCompile(`^[0-9]{1,2}月[0-9]{1,2}[日号]?$`)
 )
 
-// Day parses a date in any of the usual notations. why says in Chinese why it is invalid or ambiguous: 3/4/2026 may be
-// in March or in April.
+// Day parses a date that begins with the year. It ignores words such as 截止 and 前, and reads 2026年3月底 as that month's last day.
+// why says in Chinese why the date is invalid or ambiguous: 3/4/2026 may be in March or in April.
 func (c Cell) Day() (day calendar.Date, why string) {
 	text := strings.TrimSpace(deadlineWords.ReplaceAllString(norm.NFKC.String(c.Whole()), ""))
 	if month, ok := strings.CutSuffix(strings.Replace(text, "月末", "月底", 1), "底"); ok {
@@ -53,8 +53,8 @@ func (c Cell) Day() (day calendar.Date, why string) {
 // periodPattern matches a year, with or without a month. A year of two digits needs the word 年.
 var periodPattern = regexp.MustCompile(`^(?:([0-9]{4})(?:年|(?:年|[-/.] ?)([0-9]{1,2})月?份?|([01][0-9]))?|([0-9]{2})年([0-9]{1,2})月)$`)
 
-// Span parses a day, a month or a year, and returns the first and the last day that it may mean. The number 2020.1 may have been typed as
-// 2020.10, and 20年1月 may lie in either century.
+// Span parses a day, a month or a year, and returns the first and the last day that it may mean, or in Chinese why it is invalid. An
+// ambiguous text spans all readings: 2020.1 may have been typed as 2020.10, and 20年1月 may lie in either century.
 func (c Cell) Span() (first, last calendar.Date, why string) {
 	text := strings.TrimSpace(norm.NFKC.String(c.Whole()))
 	if c.Month && len(text) == len(time.DateOnly) {

@@ -2,7 +2,7 @@ package table
 
 import "slices"
 
-// dropEmptyColumns deletes from headings, and returns, the Spec columns that have a substitute (Column.Instead) and no value in b.
+// dropEmptyColumns deletes from headings, and returns, the Spec columns that are empty in b and allow a substitute (Column.Instead).
 // headings maps each column of the Spec to its columns in the sheet.
 func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]int {
 	taken := map[int][]int{}
@@ -50,7 +50,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 	}
 }
 
-// isMostly reports whether more than half of the first values of a column satisfy is.
+// isMostly reports whether the function is returns true for more than half of the first 50 non-empty cells in a column of rows.
 func isMostly(rows []line, column int, is func(string) bool) bool {
 	var c contents
 	for _, l := range rows {

@@ -90,8 +90,8 @@ func CheckName(name string) string {
 	return "只能导入 .xlsx 或 .csv 这样的表格文件。如果它是别的格式的表格，" + saveAs
 }
 
-// readSheets decodes a file of any format. The content decides the format, because programs export web pages and text under the
-// name of a workbook. The notes name what is hidden in the file.
+// readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file, an unknown extension and binary
+// workbooks. The content decides the format, because programs export web pages and text under the name of a workbook.
 func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes []Note, err error) {
 	if int64(len(content)) > spec.Limits.File {
 		return nil, nil, spec.errTooLarge()
@@ -151,7 +151,7 @@ func isBinaryWorkbook(content []byte) bool {
 	return magic == "\xd0\xcf\x11\xe0" || slices.Contains(rawBIFF, magic)
 }
 
-// refuseBinaryWorkbook says how to convert the file. docs/imports.md says why it is not read.
+// refuseBinaryWorkbook returns the error that tells the user to decrypt the file or save it as .xlsx. docs/imports.md gives the reason.
 func refuseBinaryWorkbook(content []byte, spec Spec) error {
 	// In an encrypted .xls the record FilePass follows the first BOF, or the WriteProtect after it ([MS-XLS] 2.1.7.20.3).
 	_, records, _ := bytes.Cut(content, []byte("\x09\x08\x10\x00\x00\x06\x05\x00"))

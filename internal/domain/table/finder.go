@@ -16,7 +16,8 @@ type finder struct {
 	blocked  bool              // a question about the columns is open
 }
 
-// findTable finds the blocks of all sheets, matches their columns, and reads their rows unless a question is open.
+// findTable finds the tables of all sheets, matches their columns, and reads their rows into f.all unless a question about the columns is
+// open. It refuses a file without headings, without a required column, without rows or with too many rows.
 func (f *finder) findTable(sheets []sheet) error {
 	var all []*block
 	for i := range sheets {
@@ -111,8 +112,8 @@ func (f *finder) joinHeadings(columns []int) string {
 	return strings.Join(heads, "、")
 }
 
-// dropRepeatedSheets skips sheets whose rows are also on earlier ones, such as a full list beside one for each building, unless
-// the user wants them.
+// dropRepeatedSheets returns all without the blocks of which at least half the rows repeat earlier blocks, such as a full list beside
+// one for each building. It asks about each such block, and keeps it only if the user says so.
 func (f *finder) dropRepeatedSheets(all []*block) []*block {
 	if len(all) == 1 {
 		return all

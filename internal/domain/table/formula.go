@@ -14,8 +14,7 @@ func startsFormula(text string) bool {
 	return len(first) > 0 && strings.ContainsRune(formulaSigns, first[0])
 }
 
-// FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula when it is exported
-// again, and otherwise "".
+// FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula after an export, and otherwise "".
 func (c Cell) FormulaRisk() string {
 	if c.Number || !startsFormula(c.Text) {
 		return ""

@@ -93,7 +93,7 @@ func (g *grid) widen(l *line, column int) {
 	}
 }
 
-// merge records a merged range. What lies beyond the last allowed column is dropped.
+// merge records a merged range, cut off at the last allowed column. It ignores a single cell, and fails beyond maxMergedCells ranges.
 func (g *grid) merge(m mergedRange) error {
 	m.right = min(m.right, g.spec.Limits.Columns-1)
 	if m.left > m.right || (m.left == m.right && m.top == m.bottom) {
@@ -106,8 +106,7 @@ func (g *grid) merge(m mergedRange) error {
 	return nil
 }
 
-// finish returns the lines in order. It copies the value of each merged range to its cells in the existing rows, as the spreadsheet
-// displays it.
+// finish copies each merged range's value to its cells in existing rows, and returns the sorted lines. It fails beyond the size limits.
 func (g *grid) finish() ([]line, error) {
 	slices.SortFunc(g.lines, func(a, b line) int { return cmp.Compare(a.number, b.number) })
 	slices.SortFunc(g.merged, func(a, b mergedRange) int { return cmp.Compare(a.top, b.top) })

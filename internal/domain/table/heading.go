@@ -14,8 +14,7 @@ const (
 	maxBesides = 1000
 )
 
-// foldHeading normalises a heading: width, case, spaces, line breaks, brackets, punctuation and "required" remarks are
-// ignored.
+// foldHeading returns only the letters and digits of a heading, in half width and lower case, without a final remark such as 必填.
 func foldHeading(heading string) string {
 	heading = strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
@@ -170,7 +169,8 @@ func (n names) lookupNumbered(key string) (name, bool) {
 	return found, ok && found.several
 }
 
-// find maps each column of the Spec to indexes in heads: in best those that name it best, in more those of further entries (共有人).
+// find maps each column of the Spec to indexes in heads. best has the headings that match the column with the highest rank. more has the
+// headings of columns with additional entries, such as 共有人; the first of these moves to best if the column has no other heading.
 func (n names) find(heads []heading) (best, more map[int][]int) {
 	best, more = map[int][]int{}, map[int][]int{}
 	ranks := map[int]rank{}
@@ -200,7 +200,7 @@ func (n names) match(cells []Cell) map[int][]int {
 	return best
 }
 
-// headingRows returns the indexes of the first and last row of the headings, which span up to three rows around the row best.
+// headingRows returns the indexes in rows of the first and last heading row. These are at most three rows, and include rows[best].
 func (n names) headingRows(rows []line, best int) (first, last int) {
 	const most = 3
 	first, last = best, best
@@ -263,8 +263,8 @@ func (n names) isLowerRow(heads, lower line) bool {
 	return merged || named && spanned && (gap || countFilled(lower) > 1 && countFilled(heads) < countFilled(lower))
 }
 
-// resembles reports whether an unknown heading may mean this column: it contains the column's name, or differs from it by
-// one character.
+// resembles reports whether a folded heading contains one of the column's names (of 3 or more characters), or differs by one character
+// from one (of 4 or more) without negating it.
 func (c Column) resembles(heading string) bool {
 	for _, name := range append([]string{c.Head}, c.Also...) {
 		name = c.withoutUnit(name)

@@ -42,7 +42,7 @@ type htmlReader struct {
 	frames   bool  // the page has a frame element
 }
 
-// readHTML reads the tables of a web page, which many programs export under the name .xls.
+// readHTML reads the tables of a web page, which many programs export under the name .xls. It refuses a page without a table.
 func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	text, ok := decodeMarkup(content)
 	if !ok {
@@ -104,7 +104,7 @@ func (h *htmlReader) read(text string) error {
 // top returns the innermost open element.
 func (h *htmlReader) top() *element { return &h.open[len(h.open)-1] }
 
-// innermostDepth returns the depth of the innermost open element with the tag, or 0. It does not look outside the current table.
+// innermostDepth returns the index in h.open of the innermost element with the tag, or 0. It does not look outside the current table.
 func (h *htmlReader) innermostDepth(tag string) int {
 	for i := len(h.open) - 1; i >= h.top().table; i-- {
 		if h.open[i].tag == tag {

@@ -106,8 +106,8 @@ func (h *htmlReader) cachedStyle(format string) style {
 	return s
 }
 
-// splitTables makes a sheet of each table that has its own headings, with the paragraphs above it. Any other table continues the one
-// before: pages often put the title, the headings and the rows into three tables.
+// splitTables splits rows into sheets; ends holds the last row number of each HTML table. A table with its own headings starts a sheet.
+// Any other table continues the one before, because pages often put the title, the headings and the rows into three tables.
 func splitTables(rows []line, ends []int, known names) []sheet {
 	sheets := []sheet{{}}
 	headed := false

@@ -48,7 +48,7 @@ func (f *finder) findMoneyUnits(b *block) {
 	}
 }
 
-// findStatedMoneyUnit returns the unit that the titles and footnotes of a block give. If they give several, the user is asked.
+// findStatedMoneyUnit returns the unit (元, 千元, 万元) in b's sheet name, titles or footnotes, or "". Among several, the user chooses.
 func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	data := map[int]bool{}
 	for _, r := range b.records {
@@ -86,8 +86,8 @@ func (b *block) moneyUnitOf(r record, column int) string {
 	return b.units[column]
 }
 
-// convertToYuan converts a cell of a column whose unit is 万 or 千. A cell with a unit of its own stays. One that cannot be converted gets the unit
-// appended, so that it is never read as yuan.
+// convertToYuan returns c with its amount converted from unit (万 or 千) to yuan. c stays if unit is "" or c is not a bare number.
+// An amount that cannot be converted gets the unit appended, so that it is never read as yuan.
 func convertToYuan(c Cell, unit string) Cell {
 	text := norm.NFKC.String(c.Text)
 	if unit == "" || c.Date || !bareAmount.MatchString(text) {

@@ -45,8 +45,8 @@ func (t *Table) readNames() {
 	}
 }
 
-// askBracketed asks what each bracketed remark or footnote mark after a name means, and by the answer removes it, leaves the row out
-// or rejects the row. asked collects the remarks that were asked about; the rows of those beyond maxAsked are rejected.
+// askBracketed asks about each bracketed remark or footnote mark after a name, except those that distinguish namesakes, and applies the
+// answer to the name and the row. asked collects the remarks; a row with a new remark beyond maxAsked is rejected without a question.
 func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	cell := &row.Cells[column]
 	if !strings.ContainsAny(cell.Text, "（(【["+footnoteSigns) {
@@ -106,7 +106,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 	return !row.IsCellRejected(column)
 }
 
-// askOthers asks whether a name that ends in 等 means "and others", and reports whether it does.
+// askEndsInAndOthers asks whether the 等 at the end of a name means "and others". It returns true only if the user has said so.
 func (t *Table) askOthers(row *Row, column int, name string) bool {
 	answer, _ := t.Ask(Question{
 		Row: row.Number, Column: t.Head(column), About: "others\n" + name,
@@ -116,8 +116,8 @@ func (t *Table) askOthers(row *Row, column int, name string) bool {
 	return answer == "others"
 }
 
-// AskSeveral asks whether a cell names several people, where a space or 和 may separate two names or stand within one. It returns true
-// if the user has said so.
+// AskSeveral asks whether a cell is one person's name or the several names given in names: a space or 和 may separate two names or stand
+// within one. It returns true only if the user has answered "several".
 func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 	text := row.Cells[column].Text
 	answer, _ := t.Ask(Question{

@@ -37,7 +37,7 @@ type Interview struct {
 	asked map[string]bool
 }
 
-// Ask records a question and returns its answer, if one of its choices was given. A repeated question is recorded once.
+// Ask adds q to i.Questions, once, and returns the answer that i.Answers holds for it. It returns "", false if that is none of q's choices.
 func (i *Interview) Ask(q Question) (answer string, answered bool) {
 	sum := sha256.Sum256([]byte(q.Column + "\n" + cmp.Or(q.About, q.Text)))
 	q.ID = hex.EncodeToString(sum[:12])

@@ -41,12 +41,12 @@ var (
 
 func removeSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
 
-// bareTitle returns the title of a section or sheet without its number and count.
+// bareTitle returns the title of a section or sheet without spaces, leading numbering (二、) and trailing count (共 12 项).
 func bareTitle(title string) string {
 	return tally.ReplaceAllString(numbering.ReplaceAllString(removeSpaces(title), ""), "")
 }
 
-// findRecords separates the data of a block from its sections, totals, signatures and repeated headings.
+// findRecords sorts b.lines into b.records (the data), b.sections, b.totals, b.footnotes and b.skipped. It may ask about section titles.
 func (f *finder) findRecords(b *block) {
 	var current *section
 	begin := func(title string, row int) {
@@ -104,7 +104,7 @@ type placedCell struct {
 	at int
 }
 
-// ownCells returns a line's non-empty cells, without copies from merged ranges: in the block's columns, or with whole in all.
+// ownCells returns a line's non-empty cells in the block's columns, or in all columns if whole is set. It omits copies from merged ranges.
 func (b *block) ownCells(l line, whole bool) []placedCell {
 	own := make([]placedCell, 0, len(l.cells))
 	for at, c := range l.cells {
@@ -118,8 +118,8 @@ func (b *block) ownCells(l line, whole bool) []placedCell {
 // skipSilently is the reason for a line that is skipped without a note.
 const skipSilently = "-"
 
-// skipReason returns in Chinese why a line is not data, or the title of the section that it begins. Both are empty for data. It adds a
-// total line to b.totals, and may ask the user whether a line is a section title.
+// skipReason returns in Chinese why a line is not data (or skipSilently), or the title of the section that it begins. Both are empty for
+// data. It adds a total line to b.totals, and may ask the user whether a line is a section title.
 func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	own := b.ownCells(*l, b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across }))
 	if len(own) == 0 {
@@ -187,8 +187,8 @@ func (b *block) spansHeadings(l line, at int) bool {
 	return false
 }
 
-// isSection reports whether the only cell of a line, which is not merged, is a section title. complete means that the line would also
-// be valid data; the user is then asked about a text that looks like a title.
+// isSection reports whether c, the only filled cell of l, is a section title. complete means that l would also be valid data; a text
+// that looks like a title then counts as one unless the user answers no when asked.
 func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool {
 	text := removeSpaces(c.Text)
 	switch {

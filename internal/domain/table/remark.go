@@ -35,8 +35,8 @@ func (t *Table) rowChoices(kept string) []Choice {
 	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{Value: pointOut, Label: "逐行指出来，改好再导入"})
 }
 
-// applyAnswer leaves the row out (clearing its errors), rejects it with f, or sets an Outcome's cell, as an answer from rowChoices
-// says. f describes what was asked about. A row that is already left out stays unchanged.
+// applyAnswer applies an answer from rowChoices: it leaves the row out and clears its errors, rejects it, or sets an Outcome's cell. f
+// gives the column and the reason to report. The row stays unchanged if the answer is keep or "", or if it is already left out.
 func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	switch n, outcome := strings.CutPrefix(answer, asOutcome); {
 	case row.left != "":
@@ -171,8 +171,8 @@ func (c *contents) valueOf(answer string) string {
 	return ""
 }
 
-// askFootnote asks about the rows whose subject a footnote names. If an alarming footnote names no row, the user must confirm the
-// import.
+// askFootnote calls askMention for each row whose Spec.Subject cell occurs in the footnote text. If there is none and text matches
+// alarmingText, it asks the user to confirm the import.
 func (f *finder) askFootnote(text string, rows []*Row) {
 	named := false
 	for _, row := range rows {
@@ -187,8 +187,8 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	}
 }
 
-// askMention asks what to do with a row whose subject a footnote or another sheet mentions, and applies the answer. Rows with the same
-// name are asked about separately.
+// askMention asks what to do with a row whose Spec.Subject cell occurs in text, a footnote or a line of another sheet, and applies the
+// answer. It skips a row that is left out. Rows with the same name are asked about separately.
 func (f *finder) askMention(text string, row *Row) {
 	if row.left != "" {
 		return
@@ -199,8 +199,8 @@ func (f *finder) askMention(text string, row *Row) {
 	f.applyAnswer(row, answer, cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"})
 }
 
-// noteMentions records in f.mentions the lines of an unread sheet that match alarmingText, under the text of each of their cells. An
-// imported row with such a subject is asked about later.
+// noteMentions stores in f.mentions each line of an unread sheet that matches alarmingText, keyed by the text of each of its cells.
+// readBlock later asks about each imported row whose Spec.Subject cell equals such a key.
 func (f *finder) noteMentions(s *sheet) {
 	for _, l := range s.rows {
 		if text := s.name + "：" + lineText(l); alarmingText.MatchString(text) {
@@ -212,7 +212,7 @@ func (f *finder) noteMentions(s *sheet) {
 	delete(f.mentions, "")
 }
 
-// askAnnotations asks about remarks that people have written into a column that is read: 已故 for a telephone, （已取消） behind an item.
+// askAnnotations asks about remarks within imported cells, such as 已故 in place of a phone number, and applies the answers to the rows.
 func (t *Table) askAnnotations() {
 	for i, c := range t.spec.Columns {
 		asked := map[string]bool{}

@@ -26,8 +26,8 @@ type cellError struct {
 	unusable   bool // nothing can be read from the cell
 }
 
-// NewStoredRow returns a row that stands for an entry which is stored already, so that the rows of a file can be compared with it. It cannot be
-// rejected. label names it in messages.
+// NewStoredRow returns a row without cells that stands for an entry in the database, so that the rows of a file can be compared with it.
+// Reject and LeaveOut do nothing on it. label names it in messages.
 func NewStoredRow(label string) *Row { return &Row{stored: label} }
 
 // IsStored reports whether the row was made by NewStoredRow.
@@ -96,7 +96,7 @@ func (r *Row) LeaveOut(format string, args ...any) {
 // Good reports whether the row is to be imported: it is not rejected, left out or merged into another row.
 func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && !r.merged }
 
-// Continues reports whether a row has no value of its own in any Shared column, and so continues the one above.
+// Continues reports whether a row has no value of its own in any Shared column, and so continues the one above; false if none is Shared.
 func (t *Table) Continues(row *Row) bool {
 	shared := false
 	for i, c := range t.spec.Columns {
@@ -111,7 +111,7 @@ func (t *Table) Continues(row *Row) bool {
 	return shared
 }
 
-// Compact removes the rows that were left out or merged from Rows. A row that continues one that is left out takes its Shared cells.
+// Compact removes left-out and merged rows from t.Rows. It first copies a left-out row's Shared cells to the next row if that Continues it.
 func (t *Table) Compact() {
 	for n, row := range t.Rows {
 		if row.left == "" || n+1 == len(t.Rows) || t.Continues(row) {
@@ -128,8 +128,8 @@ func (t *Table) Compact() {
 	t.Rows = slices.DeleteFunc(t.Rows, func(r *Row) bool { return r.left != "" || r.merged })
 }
 
-// Merge merges row into the earlier row into, with its errors. The cells of the columns in appended are added as further entries; the
-// other cells only fill those that are empty in into.
+// Merge marks row as merged into the earlier row into. It appends row's cells in the columns appended to those of into, and fills into's
+// other empty cells from row. The errors of the copied cells and of the whole row move to into; row's other errors are dropped.
 func (t *Table) Merge(into, row *Row, appended ...int) {
 	for i, c := range row.Cells {
 		switch first := &into.Cells[i]; {

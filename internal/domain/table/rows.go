@@ -25,7 +25,7 @@ func (f *finder) readBlocks(all []*block) {
 	}
 }
 
-// readBlock turns the records of one block into rows, and asks about the struck-through text and remarks that concern them.
+// readBlock appends b's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through text and remarks.
 func (f *finder) readBlock(b *block) {
 	f.noteLayout(b)
 	erase := f.askStruck(b)
@@ -98,8 +98,8 @@ func (f *finder) noteLayout(b *block) {
 // noFurtherEntry is what a column of further entries says where there is none.
 var noFurtherEntry = regexp.MustCompile(`^(单独所有|否|无共有人)$`)
 
-// recordCells returns one cell for each column of the Spec from a record. It appends further entries, fills in implied values and
-// converts money to yuan. With erase it omits struck-through text.
+// recordCells returns a record's cells, one for each column of the Spec. It joins sheet columns that share a Spec column, fills empty
+// cells by impliedValue, and converts money to yuan. With erase it omits struck-through text.
 func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 	cells := make([]Cell, len(f.spec.Columns))
 	for i := range cells {
@@ -173,7 +173,7 @@ func (b *block) hasStruckText(r record) bool {
 	return false
 }
 
-// askStruck asks whether a block's struck-through text counts, if it has any, and returns true (erase) unless the user keeps it.
+// askEraseStruck asks about b's struck-through text, and reports whether to erase it: true unless b has none or the user keeps it.
 func (f *finder) askStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
@@ -192,8 +192,8 @@ func (f *finder) askStruck(b *block) bool {
 	return answer != keep
 }
 
-// eraseStruckText sets the row's cells to erased (those without struck-through text), or leaves the row out if its subject is gone.
-// A row that still has Shared values, such as a home without its owner, stays unless continued says that the next row continues it.
+// eraseStruckText replaces row's cells with erased, the same cells without struck-through text. If that empties the Spec.Subject cell or
+// the row, it leaves the row out instead, unless the row has its own Shared values and the next row does not continue it (continued).
 func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
 	gone := erased[subject].Text == "" && row.Cells[subject].Text != "" || !slices.ContainsFunc(erased, hasOwnValue)

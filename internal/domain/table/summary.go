@@ -89,7 +89,7 @@ func (t *Table) Summary() Summary {
 	return s
 }
 
-// limitQuestions cuts the list to MaxReported. It drops answered questions first, so that the user can always continue.
+// limitQuestions returns at most MaxReported questions. It first drops answered ones without Keep, so that the user can always continue.
 func limitQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {

@@ -57,8 +57,8 @@ func (n Note) String() string {
 	return n.Text
 }
 
-// Read finds the table in a file. Only the extension of name matters, and the content overrides it where it identifies
-// the format. answers are those to the questions of an earlier Read, by question ID.
+// Read parses a spreadsheet by spec, and returns its checked rows with any questions and notes. An error refuses the whole file. name must
+// have a spreadsheet's extension, but the content decides the format. answers are those to an earlier Read's questions, by question ID.
 func Read(name string, content []byte, spec Spec, answers map[string]string) (*Table, error) {
 	sheets, notes, err := readSheets(name, content, spec)
 	if err != nil {
@@ -102,7 +102,7 @@ func (t *Table) cleanAndCheckRows() {
 
 const maxNotes = 200
 
-// Note adds a note on a row, a sheet (row 0) or the file (also sheet ""). It drops duplicates and notes beyond maxNotes.
+// Note adds a note on a row, on a sheet (row is 0) or on the file (sheet is "" too). It drops duplicates and notes beyond maxNotes.
 func (t *Table) Note(sheet string, row int, format string, args ...any) {
 	if len(t.Notes) >= maxNotes {
 		return
@@ -115,7 +115,7 @@ func (t *Table) Note(sheet string, row int, format string, args ...any) {
 // Head returns the heading of a column of the Spec.
 func (t *Table) Head(column int) string { return t.spec.Columns[column].Head }
 
-// Total returns what the file itself gives as the total of a column. There is none unless exactly one row says 合计.
+// Total returns a column's cell in the file's total row (合计). It returns false if the cell is empty or there is not exactly one such row.
 func (t *Table) Total(column int) (Cell, bool) {
 	if len(t.totals) != 1 || t.totals[0][column].Text == "" {
 		return Cell{}, false

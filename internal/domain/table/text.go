@@ -17,7 +17,7 @@ const (
 	maxSample = 256 << 10 // bytes from which the separator is detected
 )
 
-// readText reads a .csv, or a text with tabs.
+// readText reads delimited text, such as a .csv, as one sheet without its empty lines. The known headings help to detect the separator.
 func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	text, ok := Decode(content)
 	if !ok {
@@ -103,8 +103,7 @@ func Decode(content []byte) (string, bool) {
 	return string(text), err == nil && !bytes.ContainsRune(text, utf8.RuneError)
 }
 
-// fromUTF16 decodes content if it is UTF-16, which it recognises by the byte order mark or by zeros in every other byte. Otherwise it
-// returns false.
+// fromUTF16 decodes content that has a UTF-16 byte order mark or zeros in every other byte. It returns false for any other content.
 func fromUTF16(content []byte) (string, bool) {
 	low, start := 0, 2 // place of the low byte of a unit
 	switch {
@@ -161,8 +160,7 @@ func cutSeparatorLine(text string) (mark rune, rest string, ok bool) {
 	return mark, rest, size > 0 && len(first) == 4+size
 }
 
-// detectSeparator detects the field separator: the one with which the first lines show the most known headings, and among
-// equals the one that gives the most fields.
+// detectSeparator returns the field separator with which the first lines show the most known headings; in a tie, the most fields.
 func detectSeparator(text string, known names) rune {
 	best, most := ',', 0
 	for _, mark := range separators {
@@ -222,7 +220,7 @@ func (r *csvScanner) next() (fields []string, row int, ok bool) {
 	}
 }
 
-// endLine takes the end of a line off: \n, \r\n, or the \r of old programs.
+// endLine consumes the line ending at the start of r.text (\n, \r\n, or the \r of old programs), and counts the line.
 func (r *csvScanner) endLine() {
 	if r.text == "" {
 		return

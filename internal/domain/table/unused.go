@@ -77,7 +77,7 @@ func (c *contents) suitsKind(kind Kind) bool {
 	return kind == c.kind
 }
 
-// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if merged or struck through.
+// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if the cell is Across or Struck.
 func columnText(at int) func(*block, record) string {
 	return func(_ *block, r record) string {
 		if c := cellAt(r.cells, at); !c.Across && !c.Struck {
@@ -87,7 +87,7 @@ func columnText(at int) func(*block, record) string {
 	}
 }
 
-// collectContents counts and classifies what text reads from the blocks' records. title is the heading to show, key its folded form.
+// collectContents counts and classifies the values that the function text returns for the records. key is the folded form of title.
 func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
 	c := &contents{key: key, title: title, count: map[string]int{}}
 	for _, b := range blocks {
@@ -124,7 +124,7 @@ func (f *finder) askUnused(all []*block) {
 	f.askTitles(all)
 }
 
-// askTitles asks what to do with the rows under each section title, sheet name or sheet title that may mean that they do not count.
+// askTitles asks what to do with the rows under each unknown or alarming section title, sheet name or sheet title; see askRemarks.
 func (f *finder) askTitles(all []*block) {
 	unknown := func(title string) bool {
 		title = bareTitle(title)
@@ -153,8 +153,8 @@ func (f *finder) askTitles(all []*block) {
 	})
 }
 
-// askRemarks reads a value such as the section title from each record with text, asks what to do with the rows of each wanted value,
-// and adds the answers to the blocks' remarks. title is what the questions call such a value.
+// askRemarks calls the function text on each record to get a value, such as its section title. It asks what to do with the rows of each
+// value that satisfies wanted, and adds the answers to each block's remarks. title is what the questions call such a value.
 func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool, text func(*block, record) string) {
 	m := remark{title: title, text: text, verdicts: map[string]string{}}
 	f.askEachValue(&m, collectContents(all, title, title, text), wanted)
@@ -204,7 +204,7 @@ func (f *finder) askColumn(blocks []*block, at int) {
 	}
 }
 
-// absentTexts returns the Spec's Label and Prose columns, other than Extra ones, that a block lacks.
+// absentTextColumns returns the Spec's Label and Prose columns, other than Extra ones, that a block lacks.
 func (f *finder) absentTexts(b *block) (columns []int) {
 	for i, c := range f.spec.Columns {
 		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.hasColumn(i) {
@@ -214,8 +214,8 @@ func (f *finder) absentTexts(b *block) (columns []int) {
 	return columns
 }
 
-// takeColumn assigns the sheet's unused column at to a column of the Spec. If it holds further people, a column of identity numbers
-// to its right is assigned too.
+// takeColumn assigns the sheet's unused column at to a column of the Spec, replacing its earlier source unless it is Several. For
+// Spec.Subject, it also assigns an unused column of identity numbers directly to the right.
 func (f *finder) takeColumn(blocks []*block, column, at int) {
 	b := blocks[0]
 	documents := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document && c.Several })

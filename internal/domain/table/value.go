@@ -129,5 +129,5 @@ func (c Cell) Whole() string {
 	return c.Text
 }
 
-// HasLostCharacters reports whether characters were lost when the file was saved, leaving a question mark or a box.
+// HasLostCharacters reports whether the text has a question mark or a box, which programs save in place of characters they cannot encode.
 func (c Cell) HasLostCharacters() bool { return strings.ContainsAny(c.Text, "?？□■〓\uFFFD") }

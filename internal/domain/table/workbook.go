@@ -195,7 +195,7 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	return all, err
 }
 
-// findPart returns the name of the archive's file that related lists for kind, or else usual if that file exists, or else "".
+// findPart returns the name of an existing file in the archive: the target of a relationship of this kind, or else usual, or else "".
 func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	for _, r := range related {
 		if r.kind == kind && b.parts[r.target] != nil {
@@ -208,7 +208,7 @@ func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	return ""
 }
 
-// partName resolves a reference in the part source to a key of workbook.parts.
+// partName returns the key in workbook.parts of the file that reference names. A relative reference starts at the folder of source.
 func partName(source, reference string) string {
 	reference = strings.ToLower(strings.NewReplacer(`\`, "/", "%20", " ").Replace(reference))
 	if !strings.HasPrefix(reference, "/") {
@@ -243,7 +243,7 @@ func (b *workbook) sharedText(n int) richText {
 	return richText{whole: b.shared[n], plain: b.shared[n]}
 }
 
-// parseCellName returns the column, from 0, and the row of a cell's name: A1 is 0 and 1.
+// parseCellName returns the column (from 0) and the row (from 1) of a cell reference such as A1, or false if it is invalid.
 func parseCellName(name string) (column, row int, ok bool) {
 	n := 0
 	name = strings.ToUpper(strings.ReplaceAll(name, "$", ""))

@@ -25,8 +25,8 @@ type cellNumbers struct {
 	least, most, last int
 }
 
-// column records n, the number that names a cell, and returns that cell's column. before is the previous cell's column, or -1 at
-// the start of a row. A gap in the numbers leaves empty cells.
+// column returns the column of a cell whose reference is the mere number n instead of a name such as B3, and remembers n. before is the
+// previous cell's column, or -1 at the start of a row. A gap in the numbers leaves empty cells.
 func (c *cellNumbers) column(n, before int) int {
 	column := 0
 	switch {

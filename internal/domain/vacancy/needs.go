@@ -60,8 +60,7 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	}
 }
 
-// awaitedStages returns the stages of a procedure and of its child procedures that somebody must handle: not optional ones, amendments
-// or those without a role.
+// awaitedStages returns the stages of p and of its child procedures, except optional stages, amendments and stages without a role.
 func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := slices.Clone(p.Stages)
 	for _, child := range catalog {
@@ -72,8 +71,8 @@ func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []proce
 	return slices.DeleteFunc(all, func(s procedure.Stage) bool { return s.Optional || s.Amends != nil || s.Seat.Role == "" })
 }
 
-// collectDemands adds the posts that a procedure needs anywhere in the district: to be filed, to be handled, and to report delays
-// to. If reason is empty, the title of each stage is used.
+// collectDemands adds to list the posts that p needs in the district: its initiator, the holders of its stages, and the superiors to whom
+// delays are escalated. reason is recorded as what each post is needed for; if it is empty, the stage's title or the duty is recorded.
 func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
 	add := func(role procedure.Role, stage string, in []record.Unit) {
 		if reason != "" {
@@ -99,7 +98,7 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 	}
 }
 
-// Needs returns the posts that one procedure of a catalogue needs, in the order of its stages.
+// Needs returns the posts that p and its child procedures in catalog need, filled or vacant: initiator, stages, then superiors.
 func (r *Roster) Needs(p procedure.Procedure, catalog []procedure.Procedure) []PostNeed {
 	var list demands
 	r.collectDemands(&list, p, catalog, "")

@@ -16,8 +16,8 @@ type termStore interface {
 	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
 }
 
-// remindTerms sends each street one message with its communities that have to elect soon (届满提醒). The reminder is recorded with the
-// message, so a repeated run sends nothing.
+// remindTerms queues one message for each street, which lists its communities whose committees' terms end soon (届满提醒).
+// The reminder is recorded with the message, so a repeated run sends nothing.
 func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 	terms, err := s.Terms(ctx)
 	if err != nil {

@@ -16,11 +16,11 @@ type Ledgers struct {
 	Leaves      int64
 	Faults      []string // in Chinese
 
-	newest map[string]string // notes of checkpoints, by poll
+	newest map[string]string // the signed text of the newest checkpoint, by poll number
 }
 
-// CheckLedgers compares the ledger of every poll with its signed checkpoints, in the database and in folders. It writes nothing. The store
-// must be unlocked.
+// CheckLedgers compares the ledger of every poll with its signed checkpoints, in the database and in folders, and writes nothing. It
+// reports mismatches in Faults, not as an error. s must be unlocked, because the polls' secrets are derived from its keys.
 func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledgers, error) {
 	found := Ledgers{newest: map[string]string{}}
 	polls := pollstore.New(s.Core)

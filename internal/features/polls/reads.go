@@ -14,7 +14,7 @@ type intakeReader struct{ *pollstore.Reader }
 // maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.
 const maxSearchedVotes = 200
 
-// FailedVotes returns the final votes of a unit that did not pass, among its latest maxSearchedVotes.
+// FailedVotes returns the votes whose final result is not a pass. It searches only the unit's latest maxSearchedVotes votes.
 func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.FailedVote, error) {
 	polls, err := r.PollsOf(ctx, unit, maxSearchedVotes)
 	var failed []polling.FailedVote

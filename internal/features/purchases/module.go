@@ -49,7 +49,7 @@ const clearEvery = 10 * time.Minute
 // notifyEvery is the interval at which suppliers are notified of new events.
 const notifyEvery = time.Minute
 
-// New returns the purchases module, and the reader through which intakes query its tables. It calls none of the dependencies.
+// New returns the purchases module, and the Reads through which intakes query its tables. The dependencies need not be ready yet.
 func New(d Deps) (module.Module, Reads) {
 	s := purchasestore.New(d.Store.Core)
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}

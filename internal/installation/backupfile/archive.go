@@ -72,13 +72,13 @@ type Writer struct {
 	zip      *zip.Writer
 }
 
-// Has reports whether a member was added.
+// Has reports whether a file of that name has been added to the backup.
 func (w *Writer) Has(name string) bool {
 	_, has := w.Manifest.Members[name]
 	return has
 }
 
-// Add adds a member with the content that write gives it.
+// Add adds the file name to the backup, with the content that write produces, and notes its size and hash in the manifest.
 func (w *Writer) Add(name string, write func(io.Writer) error) error {
 	// Dumps and most attachments are compressed already.
 	h := &zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()} //gongzhi:wallclock it is the time of a file
@@ -91,7 +91,7 @@ func (w *Writer) Add(name string, write func(io.Writer) error) error {
 	return err
 }
 
-// Copy adds a member with the content of r.
+// Copy adds the file name to the backup as Add does, with the content of r.
 func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 	return w.Add(name, func(to io.Writer) error {
 		_, err := io.Copy(to, cancellableReader{ctx, r})

@@ -76,7 +76,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	return e, rows.Err()
 }
 
-// ReadHistory calls each with every event of a running workflow, and returns its input, or ErrNotRunning or ErrDamaged.
+// ReadHistory calls each with every event of a running workflow, and returns the workflow's input, or ErrNotRunning or ErrDamaged.
 func (e *Engine) ReadHistory(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
 	r, running := e.running[workflow]
 	if !running {
@@ -114,13 +114,13 @@ type history struct {
 	shard  int64
 	tree   []byte
 	next   int64 // the id that the next event must have
-	txnID  int64 // of the last node
+	txnID  int64 // the transaction id of the last node read
 	input  *commonpb.Payload
 	each   func(*historypb.HistoryEvent)
 }
 
-// readBranch calls h.each with a history branch's events before the id end, and returns ErrDamaged if one is missing. Like the
-// server (filterHistoryNodes) it skips nodes left by failed transactions, whose ids are older. Those ids are stored negated.
+// readBranch calls h.each with a branch's events from h.next to before end, sets h.input, and returns ErrDamaged if one is missing. Like
+// the server (filterHistoryNodes) it skips nodes of failed transactions, which have older transaction ids. txn_id is stored negated.
 func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) error {
 	tree, err := uuid.ParseBytes(h.tree)
 	branch, err2 := uuid.ParseBytes(branchID)
@@ -173,7 +173,7 @@ func field(message []byte, number protowire.Number) []byte {
 	return nil
 }
 
-// fields returns the values of a field of a protobuf message, without their lengths.
+// fields returns the raw values of all occurrences of a field in a protobuf message, without length prefixes. It stops at bad data.
 func fields(message []byte, number protowire.Number) (values [][]byte) {
 	for {
 		n, kind, tag := protowire.ConsumeTag(message)

@@ -142,7 +142,7 @@ func (a *Archive) verify(ctx context.Context) error {
 	return nil
 }
 
-// Has reports whether the backup has a member.
+// Has reports whether the backup contains a file of that name. The manifest does not count.
 func (a *Archive) Has(name string) bool {
 	return slices.ContainsFunc(a.members, func(f *zip.File) bool { return f.Name == name })
 }

@@ -74,7 +74,7 @@ type datedFile struct {
 	at   time.Time
 }
 
-// listBackups returns the backups that passed their check, or with unchecked the others, oldest first. It omits those after now.
+// listBackups returns the backups dated up to now, oldest first: the good ones or, if unchecked is set, those that passed no check.
 func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) {
 	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
 	for _, e := range entries {
@@ -87,7 +87,7 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) 
 	return all
 }
 
-// prune deletes the backups that listBackups returns for unchecked and now, except for the newest keep.
+// prune keeps the newest keep files of s.listBackups(unchecked, now), and deletes the rest of them.
 func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
 	var errs []error
 	all := s.listBackups(unchecked, now)

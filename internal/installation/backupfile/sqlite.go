@@ -33,7 +33,7 @@ func fileURI(path string) string { return "file:" + (&url.URL{Path: path}).Escap
 // Snapshot copies SQLite files into a folder as they were at one moment, while a program writes to them.
 //
 // The first file is locked against writes while a read transaction begins on it and then on the second. So both copies are what a crash at
-// that last moment would have left. The record must be the first: its writers wait for a lock, whereas the engine's would fail.
+// that last moment would have left. The program's database must be first: its writers wait for a lock; the engine's would fail.
 //
 // The files are only ever opened through SQLite, because closing any other descriptor would drop the locks of this process.
 func Snapshot(ctx context.Context, into string, files ...string) error {

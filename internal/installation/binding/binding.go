@@ -102,7 +102,7 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.In
 	return id, refuseEngine(ctx, cfg, s, id, r)
 }
 
-// refuseEngine returns the Refusal of engine id for r. Unless r is Foreign, an unfinished move or recovery is the reason given.
+// refuseEngine returns Refusal's error for the engine id. Unless r is Foreign, an unfinished move or recovery replaces r as the reason.
 func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id string, r Relation) error {
 	kept, _, err := s.Setting(ctx, EngineSetting)
 	if err != nil {

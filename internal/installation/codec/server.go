@@ -49,7 +49,7 @@ func codecHandler(keys, consoleURL string) (http.Handler, error) {
 	}), nil
 }
 
-// Serve runs the codec server until the context ends.
+// Serve runs codecHandler's decryption service on address until ctx ends. It prints the service's URL to out.
 func Serve(ctx context.Context, out io.Writer, keys, consoleURL, address string) error {
 	h, err := codecHandler(keys, consoleURL)
 	if err != nil {

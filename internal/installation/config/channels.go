@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/notify/channel"
 )
 
-// Senders returns the senders of the configured channels, and the hosts that webhooks may reach.
+// Senders validates and builds the configured mail, webhook and SMS senders. It also returns the hosts that webhooks may reach.
 func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
 	senders := map[notify.Channel]notify.Sender{}
 	var errs []error
@@ -47,7 +47,7 @@ func (c Config) MailConfig(log *slog.Logger) channel.MailConfig {
 // MailsPerMinute returns the rate limit of the mail channel, or 0 if there is no limit.
 func (c Config) MailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
-// FileSMS returns the channel that writes text messages for a local gateway, or nil.
+// FileSMS returns the sender that writes text messages to c.SMSDir, or else c.SMSFile, for a local gateway. It is nil without either.
 func (c Config) FileSMS() notify.Sender {
 	switch {
 	case c.SMSDir != "":

@@ -166,7 +166,7 @@ func Variables() []string {
 	return names
 }
 
-// Load reads the settings through getenv and reports every mistake at once.
+// Load reads each setting NAME through getenv, or from the file in NAME_FILE, or takes its default. Validation is left to Check.
 func Load(getenv func(string) string) (Config, error) {
 	var c Config
 	var errs []error
@@ -196,7 +196,7 @@ func Load(getenv func(string) string) (Config, error) {
 	return c, errors.Join(errs...)
 }
 
-// Check validates the settings and reports every mistake at once. server and worker add the settings that each of them requires.
+// Check validates the settings and reports all mistakes at once. If server or worker is set, that program's own settings are required.
 func (c Config) Check(server, worker bool) error {
 	var errs []error
 	if c.DatabaseURL == "" {
@@ -283,7 +283,7 @@ func (c Config) CheckpointDirs() []string {
 	return folders
 }
 
-// Periods validates and returns the retention days of rolls and private form fields. Its minimums catch years entered as days.
+// Periods returns how many days rolls and private form fields are kept; 0 is no limit. It refuses values so low that they may be years.
 func (c Config) Periods() (personal.Periods, error) {
 	var errs []error
 	read := func(name, text string, least int) int {

@@ -29,7 +29,7 @@ func (c Config) Console() (func(workflow, run string) string, error) {
 	}, nil
 }
 
-// escapeSegment escapes a text as one segment of a path. It replaces "", "." and "..", which would change the path.
+// escapeSegment escapes a text as one segment of a URL path. It returns "-" for "", "." and "..", which would change the path.
 func escapeSegment(text string) string {
 	switch text {
 	case ".", "..", "":

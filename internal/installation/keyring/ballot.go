@@ -46,8 +46,8 @@ func errNoBallotKey(file string) error {
 		"请从备份恢复这个文件再启动；确实丢了的，见命令 key give-up ballot（ballot.key_missing）", file)
 }
 
-// OpenRing returns the ballot key ring from GONGZHI_BALLOT_KEY or else the key file, which it creates on first use. It fails if a
-// key is missing that was used and neither given up nor retired. It stores the fingerprint of a new first key.
+// OpenRing returns the ballot key ring from GONGZHI_BALLOT_KEY or else the key file, which it creates on first use. It fails if a used
+// key is missing and neither given up nor retired. It stores the fingerprint of the encrypting key (listed first) if that key is new.
 func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err == nil && keys == nil {
@@ -84,8 +84,9 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 		"请去掉这项设置；要更换密钥的，把文件的内容写在新密钥的逗号后面（ballot.key_wrong）", k.BallotKeyFile)
 }
 
-// BuildRing returns the ring of keys and the retired keys that they decrypt; it is empty without the oldest required key. kept are
-// the stored fingerprints. Ring.First is the database's first key or, if that one is unavailable, a derived substitute.
+// BuildRing returns a ring of keys plus the retired keys that they decrypt. publics are the fingerprints of keys, and kept the stored
+// ones. The ring is empty unless keys has the oldest required key. Ring.First is the database's first key or, if that key is
+// unavailable, a derived substitute.
 func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 	required := kept.Required()
 	if len(required) == 0 || !slices.Contains(publics, required[0]) {
@@ -107,7 +108,7 @@ func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 	return seal.Ring{Keys: append(keys, substitute), First: substitute}
 }
 
-// ReadBallotKeys reads the keys of the setting or else of the file. There are none if neither exists.
+// ReadBallotKeys returns the ballot keys and their public keys from k.BallotKey, or else k.BallotKeyFile. Without either it returns nil.
 func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	if k.BallotKey != "" {
 		return ParseBallotKeys(k.BallotKey)

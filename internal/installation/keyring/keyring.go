@@ -32,7 +32,7 @@ func FingerprintSetting(setting string, i int) string {
 	return setting + "." + strconv.Itoa(i+1)
 }
 
-// ReadFingerprints returns the fingerprints that are stored under a setting.
+// ReadFingerprints returns the key fingerprints that are stored under setting, setting.2, setting.3 and so on, oldest first.
 func ReadFingerprints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
 	for {
 		kept, there, err := s.Setting(ctx, FingerprintSetting(setting, len(all)))
@@ -43,7 +43,7 @@ func ReadFingerprints(ctx context.Context, s SettingReader, setting string) (all
 	}
 }
 
-// Required returns the fingerprints whose keys a program must have.
+// Required returns the fingerprints whose keys a program must have: all that are neither given up nor retired.
 func (k Prints) Required() []string {
 	return slices.DeleteFunc(slices.Clone(k), isGivenUpOrRetired)
 }
@@ -83,8 +83,8 @@ func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, 
 	}
 }
 
-// Check returns an error if the configured keys lack a required one or begin with a retired one. It writes nothing. A kind with no
-// configured key passes, as commands do not need it; but a missing ballot key file passes only if optional is set.
+// Check returns an error if the configured keys lack a required one or begin with a retired one. It writes nothing. A kind of key that
+// is not configured passes, except that a missing ballot key file is an error if the database needs it and optional is false.
 func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 	if err := checkOverriddenFile(ctx, k, s); err != nil {
 		return err
@@ -119,7 +119,7 @@ type Kind struct {
 	Given                func(Keys) (prints []string, _ error) // returns the fingerprints of the configured keys
 }
 
-// Kinds returns the two kinds of key.
+// Kinds returns the two kinds of key: the ballot key and the engine's payload key.
 func Kinds() []Kind {
 	return []Kind{
 		{"ballot", "表决密钥", BallotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +

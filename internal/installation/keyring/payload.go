@@ -25,9 +25,9 @@ var (
 		"确实丢了的，见命令 key give-up payload（payload.key_wrong）")
 )
 
-// CheckPayloadKey refuses a key that is not the installation's, and stores the fingerprint of a new one. If no fingerprint is
-// stored yet, the key must decrypt the payload that input returns from an open case (nil: there is none): otherwise a program
-// that starts first with a wrong key would lock out the others.
+// CheckPayloadKey refuses a comma-separated list of payload keys that lacks one which the database requires, and stores the fingerprint of
+// a new key. If none is stored yet, the keys must decrypt the payload of an open case, which input returns (nil if there is no open case).
+// Otherwise a program that starts first with a wrong key would lock out the others.
 func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(context.Context) (*commonpb.Payload, error)) error {
 	kept, err := ReadFingerprints(ctx, s, PayloadSetting)
 	if err != nil {

@@ -32,8 +32,8 @@ func (k Prints) refuseRetired(given []string) error {
 // WrapPurpose is the purpose of the key that encrypts retired keys.
 const WrapPurpose = "gongzhi retired keys 1"
 
-// WithRetired returns keys and publics plus the retired keys in kept that they decrypt. The database keeps retired keys because
-// receipts and public keys that were derived from them have been handed out, and cannot be derived from another key.
+// WithRetired returns copies of the ballot keys and of their fingerprints (publics), extended by each retired key in kept that they can
+// decrypt. The database keeps retired keys because receipts and public keys derived from them have been handed out.
 func WithRetired(keys []seal.Key, publics []string, kept Prints) ([]seal.Key, []string) {
 	keys, publics = slices.Clone(keys), slices.Clone(publics)
 	for _, one := range slices.Backward(kept) { // a key is wrapped by a later one

@@ -33,7 +33,7 @@ type backupCheck struct {
 	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
 	keysOptional bool
 	errs         []error
-	keyErrors    int // how many of them the right keys would remove
+	keyErrors    int // how many of errs are caused by wrong or missing keys
 }
 
 func (c *backupCheck) printf(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
@@ -53,7 +53,7 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	return nil
 }
 
-// restoreVerdict returns a restore's collected errors, or nil. In the heading, data names what was restored, and again how to retry.
+// restoreVerdict is verdict for a restore. Its heading quotes two Chinese phrases: data names what was restored; again says how to retry.
 func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) error {
 	if len(c.errs) == c.keyErrors {
 		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
@@ -111,7 +111,7 @@ func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	c.printf("记录：全部办件的记录链和管理记录都完整")
 }
 
-// checkLedgers adds an error if a poll's ledger contradicts its checkpoints. It is skipped unless the ballot key has unlocked s.
+// checkLedgers adds an error if a poll's ledger contradicts its checkpoints. If unlocked is false (no ballot key), it only prints a note.
 func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocked bool) {
 	if !unlocked {
 		c.printf("表决的票：没有核对，要有表决密钥")
@@ -127,7 +127,7 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 	}
 }
 
-// checkKeys compares the configured ballot and payload keys with the fingerprints in s, and adds an error for each that is wrong.
+// checkKeys adds an error for each ballot or payload key that does not match the fingerprints in s, or is missing (unless c.keysOptional).
 func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadFingerprints(ctx, s, kind.Setting)

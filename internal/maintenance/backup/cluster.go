@@ -142,8 +142,8 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	return nil
 }
 
-// noteGoodBackup stores the current time as GoodSetting and closes db. It only prints a failure, including err from opening db.
-// It does not use the store, which refuses the schema of an earlier release.
+// noteGoodBackup stores the current time as GoodSetting and closes db. err is the error from opening db; it and any later failure are
+// only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
 func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
 	if err == nil {
 		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
@@ -190,7 +190,7 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 	return nil
 }
 
-// addBucket adds the stored files that the backup does not have yet.
+// addBucket copies to w the bucket's files that w does not have yet. It skips temporary files and those that are erased meanwhile.
 func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
@@ -217,7 +217,7 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 	}
 }
 
-// RestoreCluster loads a backup into the configured empty databases and bucket, and checks the result.
+// RestoreCluster loads the backup file from into the configured empty databases and bucket, migrates, calls recordRestore, and checks all.
 func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from string) error {
 	bucket, err := openClusterFiles(ctx, cfg)
 	if err != nil {

@@ -97,7 +97,7 @@ func checkOpensAsSQLite(ctx context.Context, file string) error {
 	return errors.Join(err, db.Close())
 }
 
-// checkFreeSpace returns an error if copies of files in dir would fill the disk of the running program.
+// checkFreeSpace returns an error if dir's disk lacks room for copies of the SQLite files and their logs, plus 64 MB. Unknown space passes.
 func checkFreeSpace(dir string, files []string) error {
 	need := int64(64 << 20)
 	for _, file := range files {
@@ -156,7 +156,7 @@ func (f Folder) addFiles(ctx context.Context, w *backupfile.Writer) error {
 	})
 }
 
-// addFile adds a file, unless it is absent.
+// addFile copies the file name from folder into the backup w. It returns nil if the file does not exist.
 func addFile(ctx context.Context, w *backupfile.Writer, folder fs.FS, name string) error {
 	file, err := folder.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -168,8 +168,8 @@ func addFile(ctx context.Context, w *backupfile.Writer, folder fs.FS, name strin
 	return errors.Join(w.Copy(ctx, name, file), file.Close())
 }
 
-// Restore fills the folder, which must be absent or empty, from a backup, in the schema of this program, and checks it. A folder that fails
-// the check stays, because its record may still be of use.
+// Restore unpacks the backup file from into f.Dir, which must be absent or empty. It migrates the database, records the restore (which
+// skips case numbers), and checks the result. A folder that fails the check stays, because its event logs may still be of use.
 func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	_, err := os.Lstat(f.Dir)
 	exists := err == nil
@@ -209,8 +209,8 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	return nil
 }
 
-// unpack extracts the databases, key and attachments of a backup into a scratch folder, and then renames it to f.Dir. An existing
-// f.Dir may be a mount point, so it is filled from within. Backups of earlier releases also have the databases' logs.
+// unpack extracts a backup's databases, any WAL files of earlier releases, key and attachments into a scratch folder, and renames that to
+// f.Dir. exists says that f.Dir is already there: it may then be a mount point, so the entries are moved into it one by one.
 func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) error {
 	parent := filepath.Dir(f.Dir)
 	if exists {

@@ -131,8 +131,8 @@ func explainFileError(err error) (text, advice string) {
 // mayWrite is W_OK of access(2).
 const mayWrite = 2
 
-// CheckWritableFolder returns an error unless files can be created in a folder. It creates none, since another program may take
-// whatever appears there. If made is set, the program creates a missing folder itself, so the nearest existing parent is checked.
+// CheckWritableFolder returns an error unless files can be created in dir. It creates none, since another program may take whatever
+// appears there. made says that the program would create a missing dir itself; the nearest existing parent is then checked instead.
 func CheckWritableFolder(dir string, made bool) error {
 	for {
 		err := syscall.Access(strings.TrimSuffix(dir, "/")+"/.", mayWrite)

@@ -47,7 +47,7 @@ type examination struct {
 	closers chan func() error
 }
 
-// Run tries every configured connection and prints what it finds. Apart from test messages it leaves nothing behind.
+// Run checks the settings, keys and connections, prints the findings, and fails if a check fails. It leaves only test messages behind.
 func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	connecting, cancel := context.WithTimeout(ctx, d.Limit)
 	defer cancel()
@@ -130,7 +130,7 @@ func malformedAddress(setting string) Finding {
 		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
 }
 
-// ExplainAddress returns the doctor's explanation of an error of the service at an address, for other commands. It returns nil for nil.
+// ExplainAddress rewrites err, from the service at address, as advice without secrets that names setting. It returns nil if err is nil.
 func ExplainAddress(c config.Config, err error, setting, address string) error {
 	if err == nil {
 		return nil

@@ -72,8 +72,8 @@ func (e *examination) checkEngine(ctx context.Context) Finding {
 	return Findingf(OK, "Temporal %s", version)
 }
 
-// explainDialError returns the finding for a failed connection to the engine. To learn the cause it connects again without gRPC,
-// which reduces the cause to a string.
+// explainDialError returns the finding for failed, the error of a connection to the engine. Because gRPC reduces the cause to a string,
+// it opens a TCP and TLS connection of its own to learn the cause.
 func (e *examination) explainDialError(ctx context.Context, failed error) Finding {
 	address := strings.TrimPrefix(e.Config.TemporalAddress, "dns:///")
 	secured, err := e.Config.TemporalAccess.TLSConfig()

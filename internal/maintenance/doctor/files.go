@@ -51,8 +51,8 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 
 const attachmentSampleSize = 20
 
-// checkAttachmentSample checks that an evenly spread sample of the cases' attachments exists in the bucket. The finding counts
-// only if failed is set. A nil bucket stands for a folder that does not exist.
+// checkAttachmentSample checks that an evenly spread sample of the cases' attachments exists in bucket; a nil bucket has no files.
+// The caller must ignore the Finding unless failed is true. failed is false, too, if the database cannot be opened.
 func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bucket) (_ Finding, failed bool) {
 	s, err := e.store()
 	if err != nil { // the check of the database reports it

@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/installation/codec"
 )
 
-// checkEngineIdentity checks that the engine is the database's, as a program does at its start.
+// checkEngineIdentity checks that the running engine is the one to which the database is bound, as a program does at its start.
 func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) Finding {
 	s, err := e.store()
 	if err != nil {

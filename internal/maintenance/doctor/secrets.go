@@ -40,8 +40,8 @@ func redactError(err error, secrets []string) string {
 	return string(line)
 }
 
-// SplitURLSecrets splits a URL into what may be printed and its secrets. It is not ok if the two cannot be told apart, as with a password that has
-// an unescaped / or # in it: then neither the URL nor an error about it may be printed.
+// SplitURLSecrets returns the printable part of a URL, and its passwords. ok is false if the URL is malformed or the two cannot be told
+// apart, as with a password that has an unescaped / or # in it. Then neither the URL nor an error about it may be printed.
 func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	u, err := url.Parse(text)
 	if err != nil || u.Opaque != "" || u.Scheme == "" {

@@ -54,7 +54,7 @@ func (r *resultReader) readLimit(ctx context.Context, unit record.Unit, number s
 	return catalog.ReadPurchaseLimit(ctx, r.reads, filing)
 }
 
-// readContractLimit returns the highest purchase limit that the district has had since a contract was registered; 0: there is no such contract.
+// readContractLimit returns the district's highest purchase limit since a contract's registration, or 0 if it is absent, void or rejected.
 func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, number string) (int64, error) {
 	all, err := r.purchases.Contracts(ctx)
 	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Unit == unit.Code && c.Number == number && !c.Void })

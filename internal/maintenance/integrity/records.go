@@ -15,7 +15,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// VerifyAll verifies the event log of every case, the audit log, and the files at filesAt, if given. It prints every error that it finds.
+// VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there. It prints faults, then fails.
 func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string) error {
 	wrong := 0
 	say := func(format string, args ...any) {

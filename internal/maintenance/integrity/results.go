@@ -133,8 +133,8 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 	return found, errors.Join(err, unreadable)
 }
 
-// decidesApplication reports whether stage name judges or can reject an application, and excludes an applicant who filed in the
-// role filedAs. In a definition, a rejection may end the case as completed.
+// decidesApplication reports whether the stage name both judges (or can reject) an application and is barred to an applicant who filed in
+// the role filedAs. An answer marked Danger counts as a rejection, because a definition's rejection may end the case as completed.
 func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Role) bool {
 	stage, known := p.Stage(name)
 	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })

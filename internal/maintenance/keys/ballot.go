@@ -79,7 +79,7 @@ func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int)
 	return needs, err
 }
 
-// reencryptColumns counts the values under a former key and, unless the run is dry, encrypts them with the current one.
+// reencryptColumns prints how many values use a former key. Unless r.dry, it re-encrypts them, audits that, and schedules a database wipe.
 func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Column) error {
 	var due []rolls.Column
 	var titles []string

@@ -74,7 +74,7 @@ func (r *retirement) rebuildAndFindPayloadNeeds(ctx context.Context, m repair.Re
 	return r.addWorkflowNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
 }
 
-// addCaseNeeds adds to needs the open cases whose workflow history has a payload encrypted with a former key.
+// addCaseNeeds calls addWorkflowNeeds with the workflow ids of the database's open cases.
 func (r *retirement) addCaseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
 	var recorded []string
 	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
@@ -161,8 +161,8 @@ func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]
 
 const inHistory = "引擎里的历史有用它加密的内容"
 
-// addWorkflowNeeds adds the unfinished workflows whose history has a former key. It also reads those in recorded, the database's open
-// cases, whether or not the engine lists them. One that the engine lacks needs every former key.
+// addWorkflowNeeds adds to needs each unfinished workflow whose history has a payload encrypted with a former key. It also examines the
+// workflow ids in recorded, which are the database's open cases. If the engine lacks one of those, it counts as needing every former key.
 func (r *retirement) addWorkflowNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
 	places := map[string]int{}
 	for key := range strings.SplitSeq(r.cfg.PayloadKey, ",") {

@@ -101,7 +101,7 @@ func (m *move) checkDemoFlag(ctx context.Context, s *stores.Store) error {
 	return nil
 }
 
-// checkTarget refuses a database or an engine that is in use.
+// checkTarget returns an error unless the cluster's database is empty and the engine's namespace has no cases, open or closed.
 func (m *move) checkTarget(ctx context.Context) error {
 	err := store.CheckEmpty(ctx, m.cfg.DatabaseURL)
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == store.CodeNotEmpty {

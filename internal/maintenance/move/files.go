@@ -49,8 +49,8 @@ func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _
 	return keys, changed, nil
 }
 
-// checkNoForeignFiles returns an error if the bucket has a stored file that is not in keys (sorted), which an interrupted move may
-// have copied. Such a file belongs to another installation, which could delete files that both use.
+// checkNoForeignFiles returns an error if the bucket has a stored file that is not in keys, the sorted files of this move (an interrupted
+// run may have copied those). Any other file belongs to another installation, which could delete files that both use.
 func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
@@ -66,7 +66,7 @@ func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string
 	}
 }
 
-// copyFolderFiles stores the files of a folder in a bucket, and reads each back. Those that are there already are only compared.
+// copyFolderFiles copies the files keys from dir to bucket, and reads each back. It skips identical files and overwrites differing ones.
 func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blob.Bucket) error {
 	g, each := errgroup.WithContext(ctx)
 	g.SetLimit(filesAtOnce)

@@ -148,9 +148,9 @@ type source struct {
 	whole   bool // verification found nothing wrong
 }
 
-// checkAndCopyToCluster checks both sides and, in a dry run, only reports what it would copy. Otherwise it copies files,
-// checkpoints and tables, in this order: a row must not name what is not there. Just before the tables are committed it writes
-// the mark that stops the old folder from starting.
+// checkAndCopyToCluster checks the folder and the cluster, and copies files, checkpoints and tables, in this order, so that no row names a
+// missing file. Just before the tables are committed, it writes the mark that stops the old folder from starting. A dry run only reports
+// what it would copy. work is a scratch folder for the copy of the database.
 func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err

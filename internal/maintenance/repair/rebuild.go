@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Examine returns the reason why a case needs a new workflow run, or InStep if it needs none. It reads the whole history.
+// Examine returns how a case's workflow differs from its event log, Long if it is open and near an engine limit, and otherwise InStep.
 func (m Repairer) Examine(ctx context.Context, number string) (record.Drift, error) {
 	drift, err := m.Recovery.Examine(ctx, number)
 	if err != nil || drift != record.InStep {
@@ -46,13 +46,13 @@ func (m Repairer) rebuildInBatch(ctx context.Context, batch *recovery.Batch, num
 	return batch.Recover(ctx, number)
 }
 
-// TryRebuild returns the error that Rebuild would return, and changes nothing.
+// TryRebuild rebuilds a case as a dry run, which changes nothing. If the case cannot be rebuilt, the error is a *procedure.Error.
 func (m Repairer) TryRebuild(ctx context.Context, number string) error {
 	return m.Recovery.Batch(record.RepairRequest{}, true).Recover(ctx, number)
 }
 
-// replaceRun rebuilds a case whose run is sound, and may be taking commands. The run is stopped and its last events are recorded before
-// the record is read, so that each command is either in the record or still pending. Pending ones are sent to the new run.
+// replaceRun rebuilds a case whose workflow still runs and may be taking commands. It first stops the run and appends its last events to
+// the event log, so that each command is either in the log or still pending. Pending commands are sent to the new run.
 func (m Repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number string, by record.RepairRequest) error {
 	head, err := m.prepareScript(ctx, batch, number)
 	if err != nil {
@@ -74,9 +74,9 @@ func (m Repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number 
 	return nil
 }
 
-// prepareScript rebuilds a case in a dry run, and returns the sequence number of its last event. The batch caches the resulting
-// replay script for as long as no event is added. A case without recorded inputs that has gone on meanwhile is refused: it would
-// need a second search for its script, which may fail.
+// prepareScript rebuilds a case in a dry run, so that batch caches its replay script until an event is added, and returns the sequence
+// number of the case's last event. It refuses a case that has no recorded inputs and got a new event during the dry run, because that case
+// would need a second search for its script, which may fail.
 func (m Repairer) prepareScript(ctx context.Context, batch *recovery.Batch, number string) (int64, error) {
 	before, err := m.Store.LastEvent(ctx, number)
 	if err != nil {

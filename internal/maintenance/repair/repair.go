@@ -29,7 +29,7 @@ type Repairer struct {
 // Opener connects to the database and the engine of some settings, and calls use with a repairer on them. Package app provides it.
 type Opener func(ctx context.Context, cfg config.Config, use func(Repairer) error) error
 
-// Retry retries the unfinished activities of a case at once. The next sweep asks the engine whether they still fail.
+// Retry retries the unfinished activities of a case at once, and marks its stored faults as stale, so that the next sweep rechecks them.
 func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.Inspector.Retry(ctx, number, by); err != nil {
 		return err
@@ -138,8 +138,8 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	return m.recordTermination(ctx, number, by)
 }
 
-// SkipLostNumbers prevents a restored older database from reusing case numbers that the engine knows. For a demo it reads all of the
-// engine's cases, because case time says nothing about engine time there.
+// SkipLostNumbers advances the case number counters past the cases that the engine began after the database's last one, so that a restored
+// database does not reuse their numbers. If demo is true it reads all of the engine's cases, because a demo's case time is virtual.
 func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
@@ -164,8 +164,8 @@ func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	return err
 }
 
-// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its clocks, undo
-// its effects and close it, and signals its parent and children. Nothing else numbers its events any more.
+// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its clocks, undo its
+// effects and close it, and signals its parent and children. It assigns the events' sequence numbers itself, as no workflow does any more.
 func (m Repairer) recordTermination(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {

@@ -93,8 +93,7 @@ var reservedNetworks = func() []netip.Prefix {
 // metadataAddresses are the clouds' instance metadata services. The allowlist cannot open them.
 var metadataAddresses = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
 
-// canReach reports whether a connection to ip is allowed: it is public or in an allowed internal network, and is no metadata
-// service.
+// canReach reports whether a connection to ip is allowed: it is public or in an allowed internal network, and is no metadata service.
 func (a Allowed) canReach(ip netip.Addr) bool {
 	ip = ip.Unmap().WithZone("")
 	contains := func(n netip.Prefix) bool { return n.Contains(ip) }

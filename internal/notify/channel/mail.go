@@ -122,8 +122,7 @@ func (l *session) disconnect() {
 	}
 }
 
-// Send sends the parcels as mails over one connection, and returns one error for each. After a failure of the server it postpones
-// the rest.
+// Send mails the parcels over one connection, and returns one error for each. It postpones the rest once the server fails or ctx ends.
 func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	l := &session{mail: m}

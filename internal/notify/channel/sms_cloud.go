@@ -133,8 +133,8 @@ func (s *CloudSMS) Try(ctx context.Context) error {
 // Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one account.
 func (*CloudSMS) Station(notify.Parcel) string { return "cloud" }
 
-// Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the parcels whose
-// requests the context might cut short.
+// Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the remaining parcels if ctx has
+// no time left for a whole request. After a failure of the connection or the account, it postpones or fails them without trying.
 func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var rest error
@@ -154,8 +154,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 // providerCode matches an error code that is safe to show. The response's text is never shown, because 阿里云 repeats the request in it.
 var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
-// sendOne sends one SMS, and returns its error as own. If the rest of the batch is not to be tried, rest is the error for those
-// parcels.
+// sendOne sends one SMS, and returns its error as own. If rest is not nil, the batch's remaining parcels get that error and are not tried.
 func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {

@@ -44,8 +44,7 @@ type Webhook struct {
 	wait    func(context.Context, time.Duration)
 }
 
-// NewWebhook returns a channel restricted to an allowlist. now is real time, because robots check the age of a
-// signature.
+// NewWebhook returns a channel that posts only to URLs that a allows. now must be real time, because chat robots check a signature's age.
 func NewWebhook(a Allowed, now func() time.Time) *Webhook {
 	return &Webhook{allowed: a, client: a.Client(), now: now, wait: wait}
 }
@@ -61,8 +60,8 @@ func wait(ctx context.Context, d time.Duration) {
 // Station implements notify.Sender. It returns the URL of the parcel's robot, so that parcels are grouped by robot.
 func (w *Webhook) Station(p notify.Parcel) string { return p.Choice.URL }
 
-// Send posts each parcel to its robot, and returns one error for each. After a transient failure it postpones the rest. It pauses
-// after the last message too, because batches run one after the other, in whichever worker.
+// Send posts each parcel to its chat robot, and returns an error or nil for each. After a transient failure it postpones the rest. For the
+// robot's rate limit it sleeps after each message, even the last, because the next batch may follow at once in any worker.
 func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var down error
@@ -194,7 +193,7 @@ func hmacSHA256(key, text string) []byte {
 	return h.Sum(nil)
 }
 
-// explainRequestError returns why a request failed, without the original error, whose URL often contains a secret.
+// explainRequestError replaces err, whose URL may hold a secret, with a Chinese reason. An internal address gives a retry.PermanentError.
 func explainRequestError(err error) error {
 	var timeout interface{ Timeout() bool }
 	switch {

@@ -22,7 +22,7 @@ func WriteFile(name string, content []byte, mode fs.FileMode) error {
 	return Rename(f.Name(), name)
 }
 
-// Rename renames a file or folder, and puts its new name on disk.
+// Rename renames a file or folder, and syncs the folder that contains to, so that the new name survives a power cut.
 func Rename(from, to string) error {
 	if err := os.Rename(from, to); err != nil {
 		return err
@@ -30,7 +30,7 @@ func Rename(from, to string) error {
 	return SyncName(to)
 }
 
-// SyncName puts the name of a file on disk, by syncing its folder.
+// SyncName syncs the folder that contains the file name, so that the file's directory entry survives a power cut.
 func SyncName(name string) error {
 	folder, err := os.Open(filepath.Dir(name))
 	if err != nil {

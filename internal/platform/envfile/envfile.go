@@ -23,7 +23,7 @@ const (
 	newlines = "\r\n"
 )
 
-// Parse reads the assignments of a file.
+// Parse parses the text of an environment file. It never fails: the result has the values, and the line numbers of what is malformed.
 func Parse(text string) File {
 	f := File{Values: map[string]string{}}
 	p := parser{rest: text, line: 1}

@@ -89,7 +89,7 @@ func (w *Writer[T]) takeBatch() []entry[T] {
 	return batch
 }
 
-// writeOrSplit writes a batch. If that fails, it retries each item alone, so that a bad item does not fail the others.
+// writeOrSplit writes a batch and sends each caller the result. If the batch fails it retries each item alone, so only bad items fail.
 func (w *Writer[T]) writeOrSplit(batch []entry[T]) {
 	err := w.writeBatch(batch)
 	if err != nil && len(batch) > 1 {
@@ -103,7 +103,7 @@ func (w *Writer[T]) writeOrSplit(batch []entry[T]) {
 	}
 }
 
-// writeBatch calls Write and converts a panic into an error of this batch.
+// writeBatch calls w.Write with the timeout w.Budget, ignoring the callers' cancellation. It returns a panic as an error.
 func (w *Writer[T]) writeBatch(batch []entry[T]) (err error) {
 	defer func() {
 		if p := recover(); p != nil {

@@ -12,7 +12,7 @@ const (
 	upright        = 1
 )
 
-// readOrientation returns the Exif orientation of a JPEG file, 1 to 8: how a viewer must turn its pixels.
+// readOrientation returns the Exif orientation of a JPEG file, 1 to 8: how a viewer must turn its pixels. The default is 1, upright.
 func readOrientation(content []byte) uint16 {
 	_, tiff, _ := bytes.Cut(content, []byte(exifMark))
 	if len(tiff) < 8 {

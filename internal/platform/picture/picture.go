@@ -24,7 +24,7 @@ type Picture struct {
 	format  string
 }
 
-// Read reads the header of a picture.
+// Read parses the header of a JPEG or PNG file without decoding its pixels. It returns ErrUnreadable for any other content.
 func Read(content []byte) (Picture, error) {
 	config, format, err := image.DecodeConfig(bytes.NewReader(content))
 	if err != nil || format != "jpeg" && format != "png" {

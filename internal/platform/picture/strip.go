@@ -20,7 +20,7 @@ const (
 	adobe            = 0xee // its first 12 bytes name the colour transform
 )
 
-// stripJPEG copies a JPEG file without its application segments, its comments and what follows its end.
+// stripJPEG copies a JPEG file without comments, trailing data and application segments, except Adobe's colour transform segment.
 func stripJPEG(content []byte) ([]byte, error) {
 	out, rest, scanned := append(make([]byte, 0, len(content)), content[:2]...), content[2:], false
 	for len(rest) >= 2 && rest[0] == 0xff {

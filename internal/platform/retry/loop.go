@@ -33,7 +33,7 @@ const (
 	settleTimeout   = 20 * time.Second
 )
 
-// Run claims one batch, sends it and settles it. It returns the outcomes, and the first error of Claim or Settle.
+// Run makes one pass: it leases the due items, sends them and stores the outcomes, which it returns with any error of Claim or Settle.
 func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 	now := l.Now()
 	items, err := l.Claim(ctx, now, now.Add(2*l.Timeout))
@@ -88,7 +88,7 @@ func (l Loop[T]) attempt(ctx context.Context, items []T) (outcomes []Outcome) {
 	return outcomes
 }
 
-// SendEach makes a Loop.Send of a function that sends one item.
+// SendEach adapts a function that sends one item to Loop.Send. It sends the items in order, and continues after a failure.
 func SendEach[T any](send func(context.Context, *T) error) func(context.Context, []T) []error {
 	return func(ctx context.Context, items []T) (errs []error) {
 		for i := range items {

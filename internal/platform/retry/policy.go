@@ -39,7 +39,7 @@ type Outcome struct {
 	Interrupted bool
 }
 
-// Judge returns the outcome of an attempt that has just ended with err: the count of failures, and the time of the next attempt, if any.
+// Judge returns the outcome of an attempt that ended with err, with any next attempt's time. A Postponed error does not count as a failure.
 func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 	if err == nil {
 		return Outcome{At: now}

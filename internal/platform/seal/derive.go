@@ -19,7 +19,7 @@ type Deriver struct {
 	text []byte
 }
 
-// Deriver returns a Deriver for the key.
+// Deriver returns a reusable HMAC-SHA256 state that derives values from the key.
 func (k Key) Deriver() *Deriver {
 	return &Deriver{mac: hmac.New(sha256.New, k[:]), text: make([]byte, 0, 128)}
 }
@@ -56,7 +56,7 @@ func (k Key) Signer(origin string) (note.Signer, error) {
 	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + name + "+" + key)
 }
 
-// Verifier returns the public key that verifies what Signer signs under a name.
+// Verifier returns the public key, in the format of package note, that verifies the signatures of Signer(origin).
 func (k Key) Verifier(origin string) (string, error) {
 	public := ed25519.NewKeyFromSeed(k.Deriver().Derive("checkpoint key")).Public().(ed25519.PublicKey)
 	return note.NewEd25519VerifierKey(origin, public)

@@ -63,6 +63,7 @@ func (l Lock) Seal(owner string, content []byte) []byte {
 // Open decrypts the output of Seal. It returns false if the key or the owner differs, or the ciphertext was altered.
 func (l Lock) Open(owner string, sealed []byte) ([]byte, bool) { return l.open(nil, owner, sealed) }
 
+// open is Open, but appends the plaintext to buf. It tries the current key and then the older ones.
 func (l Lock) open(buf []byte, owner string, sealed []byte) ([]byte, bool) {
 	n := l.aead.NonceSize()
 	if len(sealed) < n {

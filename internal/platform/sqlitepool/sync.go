@@ -95,6 +95,7 @@ type Log struct {
 	broken atomic.Pointer[error]
 }
 
+// newLog returns a Log without an open file. Its concurrent Sync calls share one fsync, and it remembers the first failure.
 func newLog() *Log {
 	l := &Log{}
 	l.flush = l.file.sync
@@ -129,9 +130,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 }
 
 // Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one.
-//
-// A failure is permanent: the kernel may have dropped the pages it could not write, and would report success the next
-// time.
+// A failure is permanent: the kernel may have dropped the pages it could not write, and would report success the next time.
 func (l *Log) Sync() error { return l.turns.Do(context.Background(), struct{}{}) }
 
 // Err returns the error with which Sync failed, or nil.

@@ -67,7 +67,7 @@ func workflowAttribute(id string) trace.SpanStartEventOption {
 	return trace.WithAttributes(attribute.String("temporal.workflow", id))
 }
 
-// endSpan ends a span and records the error's type, but not its text, which may name a person. A refusal does not fail the span.
+// endSpan ends a span and records err's type, but not its text, which may name a person. Any error but a refusal marks the span as failed.
 func endSpan(span trace.Span, err error) {
 	defer span.End()
 	if err == nil {

@@ -33,7 +33,7 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
-// stages returns Scheme and an election's stages from the roll to the street's review, which cannot change the scheme's seats.
+// stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.
 func stages() []procedure.Stage {
 	all := []procedure.Stage{Scheme}
 	roll := election.Roll

@@ -67,7 +67,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// warnOfLateDay returns a warning if a stage moves the vote past the limit for filling a too small committee. The vote must still be held.
+// warnOfLateDay returns a warning if a stage moves the vote past the deadline for refilling a committee that is below its minimum size.
 func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) && f.Day.After(latest) {
@@ -76,7 +76,7 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 	return found
 }
 
-// hasOwnRoll reports whether a by-election has its own voters' roll, by the pinned figures of case number, or by figures if that is "".
+// hasOwnRoll reports whether the by-election number was filed with a roll of its own. If number is "" (a new filing), it reads figures.
 func (i intake) hasOwnRoll(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
 		return election.HasOwnRoll(figures), nil
@@ -144,7 +144,7 @@ func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, 
 	return check, t.Err
 }
 
-// membersLeft counts the current members of the committee of the form's community.
+// membersLeft counts the current members of the committee of the form's community. It declares a procedure.Claim on the committee.
 func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -173,7 +173,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	return changesWithRulings(f, last, final, rulings), nil
 }
 
-// applyResult applies tally b of case f, whose form is asked: a recall removes members, an election replaces all, a by-election adds some.
+// applyResult applies case f's tally b, with f's form asked: a recall removes members, an election replaces all, a by-election adds some.
 func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {

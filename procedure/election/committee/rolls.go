@@ -54,8 +54,8 @@ func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.El
 	return rolls, nil
 }
 
-// LowerBound returns the roll of a mode or, if there is none, the largest roll of a narrower mode: there are no fewer voters than
-// households, and no fewer households than representatives.
+// LowerBound returns the roll of a mode or, if there is none, that of the next narrower mode which has one, or zero: there are no
+// fewer voters than households, and no fewer households than representatives.
 func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 	if from := slices.Index(widest, mode); from >= 0 {

@@ -53,7 +53,7 @@ var (
 	DoubtfulChange = election.WithReason(withRefusal(Change), procedure.Publish, "经核实属实，写明依据，公布并备案")
 )
 
-// withRefusal adds the answer that a resignation has not taken effect.
+// withRefusal returns a copy of s with one more answer, which ends the case because the resignation has not taken effect.
 func withRefusal(s procedure.Stage) procedure.Stage {
 	s.Options = append(slices.Clone(s.Options), procedure.Option{Answer: procedure.Object, Label: "经核实不属实，继续任职", Said: "辞职不成立",
 		Effect: procedure.Stop, Opinion: true, Danger: true})

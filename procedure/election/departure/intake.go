@@ -57,7 +57,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// timetable returns the steps of the case with their due days if every stage uses its full period.
+// timetable returns the case's steps with their due days if every stage uses its full period; nil without a community or a cause.
 func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
@@ -116,7 +116,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }
 
-// membersLeft counts the members of the committee other than the one who leaves.
+// membersLeft counts the committee's members other than the one who leaves. It declares a procedure.Claim on the committee.
 func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -60,7 +60,7 @@ func lastMinute(text string) (last int, ok bool) {
 	return last, first >= 0 && last > first
 }
 
-// toASCII maps full-width characters and all dashes to ASCII.
+// toASCII maps full-width characters to ASCII, and dashes and tildes to '-'.
 func toASCII(r rune) rune {
 	switch {
 	case strings.ContainsRune("~～〜—–－", r):
@@ -75,7 +75,7 @@ func toASCII(r rune) rune {
 	return r
 }
 
-// parseNumeral reads an hour or minutes, in digits or in Chinese.
+// parseNumeral reads an hour or minutes, in digits or in Chinese (半 is 30, 一刻 is 15). It returns 0 for empty or unknown text.
 func parseNumeral(text string) (n int) {
 	if n, err := strconv.Atoi(text); err == nil {
 		return n

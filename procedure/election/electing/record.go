@@ -18,7 +18,7 @@ type Fact struct {
 // Known reports whether the fact is on record.
 func (f Fact) Known() bool { return !f.At.IsZero() }
 
-// And combines two preconditions: it returns the first that is not on record, or the later one if both are.
+// And combines two preconditions of a document: it returns the first one that is not on record or, if both are on record, the later one.
 func (f Fact) And(other Fact) Fact {
 	if !f.Known() || other.Known() && f.At.After(other.At) {
 		return f

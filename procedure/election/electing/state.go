@@ -80,7 +80,7 @@ func (s State) LastExit(answer procedure.Answer, stages ...string) procedure.Sta
 	return procedure.StageExit{}
 }
 
-// DecidingUnit returns the unit that has last ended a stage with the answer; empty if none has.
+// DecidingUnit returns the unit that answered last in the latest round of stage that ended with answer, or "" if no round did.
 func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 	exit := s.LastExit(answer, stage)
 	for _, a := range slices.Backward(s.Answers) {
@@ -99,7 +99,8 @@ func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact
 	return Fact{WaitsFor: waitsFor}
 }
 
-// Confirmed returns the confirmed counts for printed documents. Each Listed is when one of the stages in listing last ended before it.
+// Confirmed returns the confirmed counts for printed documents. listing names the stages that fix what is voted on. A count's Listed
+// is when one of these last ended before that count, other than by Abandon.
 func (s State) Confirmed(listing ...string) (all []Confirmed) {
 	for _, c := range s.Counts {
 		all = append(all, Confirmed{Counted: c.Counted, At: c.At, Tally: c.Tally, Listed: s.passedBefore(c.Index, listing)})

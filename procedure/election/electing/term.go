@@ -58,8 +58,8 @@ type TermEntry struct {
 	By   string        // name
 }
 
-// ComputeEnd sets Ends to the latest end that was approved or entered since the last election, or else to that election plus a
-// term. It clears an Entry or Postponed that no longer applies, and a reminder that predates the postponement.
+// ComputeEnd sets t.Ends to the end that was most recently approved or entered since the last election, or else to r.Years after
+// that election. It clears t.Entry and t.Postponed if they no longer apply, and t.Told if that reminder predates the postponement.
 func (t *Term) ComputeEnd(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
@@ -87,8 +87,8 @@ func (t Term) endsWithin(months int, today calendar.Date) bool {
 // Listed reports whether the term ends within r.Listed months, or has ended, while no election is under way.
 func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.endsWithin(r.Listed, today) }
 
-// NeedsReminder reports whether the street must be reminded now. One end is never announced twice, even if its day is corrected afterwards: a
-// reminder sent less than twice the lead time before the end counts for this end.
+// NeedsReminder reports whether the term ends within r.Remind months or has ended, no election is under way, and the street has not
+// been reminded. Any reminder since 2·r.Remind months before the end counts, so that correcting the day causes no second reminder.
 func (t Term) NeedsReminder(r TermRules, today calendar.Date) bool {
 	return t.endsWithin(r.Remind, today) && (t.Told.IsZero() || t.Told.Before(t.Ends.AddMonths(-2*r.Remind)))
 }

@@ -69,8 +69,8 @@ func Intake(r electing.Reads) procedure.Intake {
 	}
 }
 
-// Check validates each community's elections as if they were filed separately. It reports a finding about the days once, and a
-// finding about one community with that community's name.
+// Check validates the choice of communities, each one's elections as if filed separately, and that the Party elects first. It
+// merges identical findings, names the community in those about one community, and returns the first community's timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if n := len(form.Communities); n < 1 || n > maxCommunities {
 		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "communities",
@@ -147,8 +147,8 @@ func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedu
 // partyFields maps the fields of a Party election's form to the fields of this form that supply them.
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
-// mapFindings returns a copy of one community's findings with their fields renamed by fields. Findings on "community" move to
-// "communities" and begin with community, its name.
+// mapFindings returns a copy of one community's findings, with their Field renamed by the map fields. A finding on the field
+// "community" moves to "communities", and its message is prefixed with the argument community, which is the community's name.
 func mapFindings(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
 	out := slices.Clone(findings)
 	for i, f := range out {
@@ -161,7 +161,7 @@ func mapFindings(findings []procedure.Finding, community string, fields map[stri
 	return out
 }
 
-// checkPartyFirst warns if the Party members' meeting is not before the first day of the residents' nominations.
+// checkPartyFirst warns if the Party members' meeting is not before the residents' nominations, unless the rule pack allows any order.
 func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
 	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {

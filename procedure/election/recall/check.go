@@ -23,7 +23,7 @@ type Context struct {
 type Earlier struct {
 	Number string
 	People []string      // the members who were not recalled, or are still to be voted on
-	Again  calendar.Date // the last day on which the same facts cannot be brought up again; zero: it is under way
+	Again  calendar.Date // the last day on which a new recall on the same facts is barred; zero if this recall is still open
 }
 
 type checker struct {
@@ -105,8 +105,8 @@ func (k *checker) warnIfUnverified() {
 	}
 }
 
-// checkVoters compares the number of voters with the street's verified figure, or else the last roll. It blocks a number that differs
-// from the street's, and warns of other differences.
+// checkVoters blocks the form's number of voters if it is out of range or differs from the number that the street has verified.
+// Without a verified number, it warns if the form's number differs from the last roll or, lacking a roll, from the petition.
 func (k *checker) checkVoters() {
 	voters, source := k.knownVoters(k.Mode, k.Rolls)
 	switch {
@@ -141,7 +141,7 @@ func (k *checker) checkPetition() {
 	}
 }
 
-// checkPeople adds findings unless each person to be recalled is named once, holds the stated office, and no earlier recall bars it.
+// checkPeople adds findings unless each person to be recalled is named once, holds the stated office and passes checkEarlierRecalls.
 func (k *checker) checkPeople() {
 	if len(k.People) == 0 {
 		k.Block("form.required", "people", "请填写被提出罢免的成员")
@@ -163,7 +163,7 @@ func (k *checker) checkPeople() {
 	}
 }
 
-// checkEarlierRecalls refuses a member whose recall is under way, or failed recently while the form gives no new facts.
+// checkEarlierRecalls blocks if a recall of this member is open or failed recently. After a failure, stated new facts make it a warning.
 func (k *checker) checkEarlierRecalls(name string) {
 	for _, e := range k.Earlier {
 		if !electing.HasName(e.People, name) {

@@ -107,7 +107,7 @@ type Facts struct {
 	Voters    int64              `json:"voters,omitempty"`
 	Day       calendar.Date      `json:"day,omitzero"`
 	Next      calendar.Date      `json:"next,omitzero"`
-	// Unconfirmed is the base of the petition where the community has rolls here and none has that size; 0 otherwise.
+	// Unconfirmed is Form.All if the community has rolls, but the signing group's roll is missing or of another size; otherwise 0.
 	Unconfirmed int64 `json:"unconfirmed,omitempty"`
 	// Decided is the decision about polling stations that the answer with these facts makes.
 	Decided *election.Decided `json:"decided,omitempty"`
@@ -124,7 +124,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// lastVotingDay returns the last lawful day of the vote. It does not move over days off: people can vote on them.
+// lastVotingDay returns the last lawful day of the vote, or zero if f.Received is empty. It may be a day off: people can vote then.
 func (f Form) lastVotingDay(figures map[string]int64) calendar.Date {
 	if f.Received.IsZero() {
 		return f.Received
@@ -132,8 +132,7 @@ func (f Form) lastVotingDay(figures map[string]int64) calendar.Date {
 	return f.Received.AddMonths(int(figures["recall_vote"]))
 }
 
-// WaitingPeriodClause says until when a recall that failed on a day cannot be requested again on the same facts. It returns "" if
-// there is no such period.
+// WaitingPeriodClause returns the Chinese clause on how long a recall that failed on the day on bars another, or "" if it bars none.
 func WaitingPeriodClause(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
@@ -147,8 +146,8 @@ const (
 	NoticeAgain = "again"
 )
 
-// Notice returns the notice with the code what. result is a ballot's result in numbers, or the sentence on a vacancy.
-// street is true if the street has called the vote. WriteNotice adds the names.
+// Notice returns the notice with the code what; any unknown code gives the notice of a vacancy. result is the ballot's result in
+// numbers, or the sentence on the vacancy. The street signs if street is true, and always for a vacancy. WriteNotice adds the names.
 func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}
 	if street {

@@ -38,8 +38,8 @@ func pollingHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// Check validates the form at its stage against earlier recalls and the committee, on which it declares a procedure.Claim, and proposes
-// values. For a new filing it also checks that the filer is the community or its street, and plans the timetable.
+// Check validates the form at its stage against the committee and earlier recalls, and proposes values for empty fields. It declares
+// a procedure.Claim on the committee. For a new filing it also requires the community or its street as filer, and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
@@ -102,7 +102,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: c.CountWithout()}, err
 }
 
-// listEarlierRecalls returns the community's other recalls that can block a new one.
+// listEarlierRecalls returns the community's open or failed recalls, except the case self. It declares a procedure.Claim on the committee.
 func (i intake) listEarlierRecalls(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
 	cases, err := committee.ClaimAndListCases(ctx, i, community, Kind)
 	if err != nil {
@@ -254,7 +254,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	return nil
 }
 
-// PlanDays returns the schedule of a recall, whose only step is the vote, and warns if that is after the legal limit.
+// PlanDays returns the schedule of a recall, whose only step is the vote. It warns if a first vote is after the legal limit.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {

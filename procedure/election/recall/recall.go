@@ -69,8 +69,7 @@ func forRecall(s procedure.Stage) procedure.Stage {
 	return committee.WithRecusal(s)
 }
 
-// ByStreet returns the stage Call as held by the street, where the committee cannot be entrusted with it or has done nothing. No law says who calls
-// the vote then.
+// ByStreet returns the stage Call assigned to the street, for a recall of the chair or after the committee's deadline. No law covers this.
 func ByStreet() procedure.Stage {
 	s := Call
 	s.Seat, s.EscalateTo, s.Silence = street, district, procedure.Duty

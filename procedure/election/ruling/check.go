@@ -41,8 +41,8 @@ func governs(ctx context.Context, units procedure.Units, who procedure.Filer, co
 	return slices.Contains(own, community), err
 }
 
-// checkFiling checks a new case: that the filer governs the community, and which election it is about. For a complaint (complains),
-// it also checks the receipt and the complainant or the appeal, and sets k.plan.
+// checkFiling checks that a new case states reasons, that the filer governs the community, and that the election has a result and is
+// not void already. If the case is a complaint (complains), it also checks the receipt and the complainant or appeal, and sets k.plan.
 func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 	if isBlank(k.Points) {
 		k.Block("form.required", "points", "请写明事实和理由")
@@ -174,8 +174,8 @@ func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) err
 	return err
 }
 
-// checkAnnulment adds findings on an annulment's scope, ground and reason, and proposes values for empty fields. It sets k.derived to
-// the winners who lose their seats and the step at which the repeated election begins.
+// checkAnnulment checks an annulment's scope, ground and reason, and blocks it if the election is void or superseded already. It
+// proposes values for empty fields, and sets k.derived to the winners who lose their seats and the repeated election's first step.
 func (k *checker) checkAnnulment(ctx context.Context) error {
 	held, rulings, err := k.findElection(ctx)
 	if err != nil || held == nil {
@@ -231,7 +231,7 @@ func (k *checker) checkNotSuperseded(ctx context.Context) error {
 	return err
 }
 
-// proposeAnnulment proposes values for empty fields: the reason from the decision on the case, and the accused among the winners.
+// proposeAnnulment proposes for empty fields: as reason, the decider's opinion or else k.Points; as void winners, the accused in seated.
 func (k *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
 	if k.Reason == "" {
 		s, err := procedure.ReadState(ctx, k.reads, k.who.Case, Fold)

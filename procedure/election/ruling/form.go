@@ -68,7 +68,7 @@ var grounds = map[string]ground{
 	"other":      {"有其他违反选举程序的情形", ""},
 }
 
-// restartStep returns the step at which the repeated election begins. If winners lose their seats, others are nominated.
+// restartStep returns the repeated election's first step: nomination if only winners are void, else the ground's step or f.From.
 func (f Form) restartStep() electing.Step {
 	if f.Scope == electing.Winners {
 		return electing.FromCandidates
@@ -84,7 +84,7 @@ type Facts struct {
 	Name      string `json:"name"` // the election's title
 	Host      string `json:"host"` // who signs the notices
 	District  bool   `json:"district,omitempty"`
-	// Above: the district only records what the authority above it has decided.
+	// Above is true if the district only records what the authority above it has decided.
 	Above    bool          `json:"above,omitempty"`
 	Appeal   bool          `json:"appeal,omitempty"`
 	Received calendar.Date `json:"received,omitzero"`

@@ -51,7 +51,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
 }
 
-// Inherit completes a request for review with the accused of the complaint, and with its complainant unless another person asks.
+// Inherit copies into a request for review the complaint's Accused and AgainstStreet, and its complainant unless raw names another.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Round != Appeal {
@@ -68,7 +68,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	return json.Marshal(f)
 }
 
-// findComplaint returns the form of a complaint; zero if there is no such case.
+// findComplaint returns the form of the complaint with this case number, or the zero Form if there is no such complaint.
 func findComplaint(ctx context.Context, cases procedure.Cases, number string) (Form, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil || filed.Kind != electing.Complaint {
@@ -128,7 +128,7 @@ func governmentName(ctx context.Context, units procedure.Units, district string)
 	return names[0] + "人民政府", nil
 }
 
-// decidedByDistrict reports whether the district, not the street, is the deciding authority of a case, even if it has not decided yet.
+// isDistrictLevel reports whether the district, not the street, is the deciding authority of a case, even if it has not decided yet.
 func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return s.District, err

@@ -260,7 +260,7 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 	return all, err
 }
 
-// listMoves returns an amendment for each running election that the postponement gives a later day.
+// listMoves returns an amendment for each running election without a winner to which the postponement (number, raw) gives a later day.
 func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (moves []electing.Move, err error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {

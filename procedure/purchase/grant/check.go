@@ -77,7 +77,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return procedure.Check{Findings: k.Findings, Proposed: result.Proposed, Derived: k.derived}
 }
 
-// filingProposals proposes the score table of the rule pack.
+// filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the form has criteria.
 func (k *checker) filingProposals() map[string]any {
 	if len(k.form.Criteria) > 0 {
 		return nil
@@ -132,7 +132,7 @@ func (k *checker) checkNeeds() {
 	}
 }
 
-// checkTerm checks the projects' dates, and that they begin after the earliest end of the call.
+// checkTerm checks the projects' dates, and blocks a start that is not after the earliest closing day of a call published today.
 func (k *checker) checkTerm() {
 	if first := k.earliestClosing(k.Today); k.checkProjectDates() && !k.form.From.After(first) {
 		k.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
@@ -157,7 +157,7 @@ func (k *checker) checkProjectDates() bool {
 	return false
 }
 
-// earliestClosing returns the first day on which a call published on the given day can end.
+// earliestClosing returns the first day on which a call published on the given day can close. A calendar error blocks the form.
 func (k *checker) earliestClosing(published calendar.Date) calendar.Date {
 	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.figure("window")), Unit: calendar.Day}), nil)
 	k.blockOnRuleError("last", err)
@@ -170,7 +170,7 @@ func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (e
 	return err
 }
 
-// noticeProposals proposes the earliest closing day.
+// noticeDefaults returns the earliest closing day as the suggested value of the field last, or nil if that field is filled in.
 func (k *checker) noticeProposals() map[string]any {
 	if !k.form.Last.IsZero() {
 		return nil
@@ -202,7 +202,7 @@ func (k *checker) checkClosingBeforeProjects(last calendar.Date) {
 	k.checkProjectDates()
 }
 
-// checkChange checks a correction of the call. A late one must postpone the closing day.
+// checkChange requires a correction's text, and a closing day that leaves the pack's working days from today and precedes the projects.
 func (k *checker) checkChange() {
 	k.RequireText("change", "更正的内容", k.form.Change, 2000)
 	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {

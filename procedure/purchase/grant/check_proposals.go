@@ -99,7 +99,7 @@ func (k *checker) checkReview() {
 	k.blockOnRuleError("sheets", err)
 }
 
-// selectionProposals proposes the list of grants that follows from the ranking.
+// selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or the ranking fails.
 func (k *checker) selectionProposals() map[string]any {
 	ranked, err := k.form.rankProposals()
 	if err != nil || len(k.form.Grants) > 0 {
@@ -108,7 +108,7 @@ func (k *checker) selectionProposals() map[string]any {
 	return map[string]any{"grants": k.form.allocateBudget(ranked, k.figure("pass_score"))}
 }
 
-// checkSelection checks that the list of grants follows the ranking and stays within the budget.
+// checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A cut needs a reason.
 func (k *checker) checkSelection() {
 	f := k.form
 	ranked, err := f.rankProposals()
@@ -153,7 +153,7 @@ func (k *checker) checkSelection() {
 	}
 }
 
-// rowOf returns the index in Proposals of an online proposal, or -1 if it is not registered.
+// rowOf returns the index in f.Proposals of the organisation that submitted o online, or -1 if no row or several rows match it.
 func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	if at := (identity.Firm{Name: o.Name, Code: o.Code}).Find(f.firms()); len(at) == 1 {
 		return at[0]
@@ -190,7 +190,7 @@ func (p Proposal) matchesOffer(o purchasing.OpenedOffer) bool {
 	return p.Price == o.Fen && identity.SameName(p.Title, o.Project)
 }
 
-// codeOf is the credit code of a proposal: as it was typed, or that of its online offer.
+// codeOf returns the credit code of p's online offer if there is one, and otherwise the code typed in the form.
 func (k *checker) codeOf(p Proposal) string {
 	for _, o := range k.Offered {
 		if p.firm().Same(identity.Firm{Name: o.Name, Code: o.Code}) {

@@ -97,7 +97,7 @@ type Ranked struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Communities returns the communities with a need, each once.
+// Communities returns the unit codes of the communities that f.Needs names, each once.
 func (f Form) Communities() (codes []string) {
 	for _, n := range f.Needs {
 		if !slices.Contains(codes, n.Community) {
@@ -207,7 +207,7 @@ func (f Form) rankProposals() ([]rules.Scored, error) {
 	return s.Rank(offers, points)
 }
 
-// allocateBudget funds proposals in rank order until the budget is too small. Those scoring below pass are rejected, not reserves.
+// allocateBudget funds proposals in rank order while the budget lasts; the rest are reserves. A score below pass points is rejected.
 func (f Form) allocateBudget(ranked []rules.Scored, pass int64) []Grant {
 	list := make([]Grant, len(ranked))
 	for i, fen := range rules.Spread(ranked, f.Budget, pass) {

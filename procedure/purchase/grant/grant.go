@@ -42,7 +42,7 @@ var (
 	Shown   = PlatformBasis("拟资助名单公示 5 个工作日，接受异议")
 )
 
-// stopOption returns an answer that stops the stage's path and requires an opinion. said is its wording once it has been given.
+// stopOption returns a dangerous answer with the effect procedure.Stop that requires an opinion. said is its wording once it is given.
 func stopOption(a procedure.Answer, label, said string) procedure.Option {
 	return procedure.Option{Answer: a, Label: label, Said: said, Effect: procedure.Stop, Opinion: true, Danger: true}
 }

@@ -26,7 +26,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"
 
-// NameSubject returns the reserve proposal and its amount as the subject of a Succession task, and "" for other stages.
+// NameSubject returns the organisation, title and amount of the proposal whose rank subject states. It returns "" except at Succession.
 func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
 	var place int
 	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {

@@ -24,7 +24,7 @@ const (
 	NoticeSummary = "summary" // 全部项目的结果
 )
 
-// Notice returns the notice with the code what. WriteNotice adds names and sums when it is recorded.
+// Notice returns the title and opening text of the notice whose code is what, such as NoticeCall. WriteNotice adds the body later.
 func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -125,8 +125,8 @@ var noticeOfAnswer = map[string]map[procedure.Answer]string{
 	Result.Name: {procedure.Publish: NoticeResult},
 }
 
-// announce returns the notice that an answer will publish, except those of a reserve's promotion and of the projects' results,
-// which need the event log.
+// announce returns the notice that an answer at a stage will publish, or nil. It also returns nil for NoticeNext and NoticeSummary,
+// because those notices need the event log.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfAnswer[stage][answer]
 	if what == "" {

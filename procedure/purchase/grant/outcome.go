@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Outcomes returns a firm's own result, keyed by the number of the call's last round. It returns nil until a list of grants or the
-// end without one is published, and for a firm that made no proposal or has a valid but unranked one.
+// Outcomes returns a firm's score and rank, or why it was excluded, keyed by the number of the call's last round. It returns nil
+// until NoticeList, NoticeResult or NoticeNobody is published, and for a firm that made no proposal or has a valid but unranked one.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil || s.Listed == nil {

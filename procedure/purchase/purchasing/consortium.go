@@ -37,8 +37,8 @@ const MaxMembers = 10
 
 const maxMemberName = 60
 
-// CheckMembers validates the members of a consortium, the lead included: distinct firms with valid credit codes, whose shares add up to 100
-// percent. Only an enterprise can be small.
+// CheckMembers validates a consortium: it needs 2 to MaxMembers distinct firms, the lead included, with names, valid credit codes and
+// shares that add up to 100 percent. It refuses a member that is marked Small but is not an enterprise.
 func CheckMembers(members []ConsortiumMember) error {
 	invalid := func(format string, args ...any) error {
 		return procedure.Errorf(procedure.Invalid, CodeConsortium, format, args...)

@@ -61,7 +61,7 @@ type Settlement struct {
 	Says string
 }
 
-// BlockStage returns a Settlement whose Conflict error says why a stage cannot be answered yet. first names what to do before.
+// BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first, and may be empty.
 func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }

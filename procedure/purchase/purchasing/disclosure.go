@@ -102,7 +102,8 @@ type Posting struct {
 	Last   bool                // the case ends with this notice
 }
 
-// Postings returns a case's notices, except repostings, and then its end if it is closed. filed is the form of those that have none.
+// Postings returns a case's notices, except repostings, and a last entry for its closing if it is closed. An entry whose event has no
+// form gets filed, the form as it was filed.
 func Postings(filed []byte, h procedure.History) (all []Posting) {
 	for _, n := range h.Notices {
 		if n.Actor.User == "" { // an operator only posts one again

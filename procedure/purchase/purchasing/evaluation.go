@@ -42,7 +42,7 @@ const (
 	Colluded SignDecision = "colluded"
 )
 
-// Title returns the decision in Chinese; empty if it is none.
+// Title returns the decision in Chinese, or "" if d is neither Cleared nor Colluded.
 func (d SignDecision) Title() string {
 	return map[SignDecision]string{Cleared: "不构成串通", Colluded: "认定串通"}[d]
 }

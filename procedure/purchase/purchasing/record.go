@@ -60,7 +60,7 @@ func ParseAndFold[F, S any](raw []byte, events []procedure.Event, fold func([]pr
 	return form, state, err
 }
 
-// FoldHistory folds only what all procedures share. It serves readers that do not know the kind of a case.
+// FoldHistory computes a case's tasks, answers, notices and closing from its events, for readers that do not know its procedure.
 func FoldHistory(events []procedure.Event) (h procedure.History, err error) {
 	err = h.Fold(events, nil)
 	return h, err

@@ -172,7 +172,7 @@ func (all SmallCases) Bought() []rules.Bought {
 	return bought
 }
 
-// MergeSimilar returns a copy of all in which each Item name that resembles item is set to item, so that the amounts add up.
+// MergeSimilar returns a copy of all in which each Item name that resembles item is replaced by item. It combines no entries.
 func MergeSimilar(all []rules.Bought, item string) []rules.Bought {
 	all = slices.Clone(all)
 	for i, b := range all {

@@ -71,7 +71,7 @@ type TenderSteps struct {
 	Ends    string // it opens when a round has failed; empty if there is no such stage
 }
 
-// Apply returns the rounds of a tender after one more event. It may change them in place.
+// Apply updates rounds, possibly in place, with one event: it opens a round, adds its documents or ends its offers. It returns them.
 func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any) []TenderRound {
 	if p, is := payload.(procedure.Answered); is && p.Stage == s.Invites && p.Answer == procedure.Publish {
 		rounds = append(rounds, TenderRound{From: m.At, Taking: true})

@@ -26,7 +26,7 @@ type Facts struct {
 	Host     string        `json:"host"`  // who answers, as notices are signed
 	Received calendar.Date `json:"received"`
 	Holds    bool          `json:"holds,omitempty"`
-	// Online: the supplier filed it on its own pages, and nobody has looked at it yet. Untimely: that was too late or too early for a 质疑.
+	// Online means that the supplier filed it itself. Untimely marks a 质疑 that is too late or too early, and Early the latter.
 	Online   bool `json:"online,omitempty"`
 	Untimely bool `json:"untimely,omitempty"`
 	Early    bool `json:"early,omitempty"`

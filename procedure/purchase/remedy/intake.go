@@ -33,7 +33,7 @@ func (i intake) asIntake() procedure.Intake {
 	}
 }
 
-// Check validates a letter against its purchase, and lists the deadlines that run from its receipt.
+// Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a missing purchase number.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k := checker{form: form, today: calendar.DateOf(now)}
 	k.checkFields()
@@ -152,8 +152,8 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who p
 	return err
 }
 
-// checkChallengeInTime blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier did not bid,
-// or if the contract was signed after the letter was received.
+// checkChallengeAdmissible blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier challenges
+// the process or result without having bid, or if the contract was signed on or after the day on which the letter was received.
 func (i intake) checkChallengeInTime(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {

@@ -11,14 +11,14 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// The documents of a purchase with lots are challenged in the parent, which passes the remedy on to every lot. What follows the closing is
-// challenged in a lot.
+// A divided purchase's documents are challenged in the parent, which passes the remedy on to every lot; later steps in the lot itself.
 
 func (k *checker) isBlocked(field string) bool {
 	return slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
 }
 
-// checkChallengedCase blocks a 质疑 that names a renewal, or a divided purchase instead of its lot, and names the correct case.
+// checkChallengedCase blocks a 质疑 against a renewal, or against the process or result of a purchase with lots. The finding names the
+// case to challenge instead. An official who registers a 质疑 of one lot's documents only gets a hint about the parent.
 func (i intake) checkChallengedCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
@@ -38,7 +38,7 @@ func (i intake) checkChallengedCase(ctx context.Context, k *checker, r *purchase
 	return err
 }
 
-// sameProjectHint returns advice to enter the case number challenged instead of named if both belong to one purchase; otherwise "".
+// sameProjectHint returns advice to replace the case number `named` with `challenged` if both belong to one purchase; otherwise "".
 func (i intake) sameProjectHint(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
 		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)

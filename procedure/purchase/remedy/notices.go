@@ -15,7 +15,7 @@ var decisionTexts = map[procedure.Answer]string{
 	Compensate: "投诉事项成立。合同已经履行或者解除，给他人造成损失的，由责任人承担赔偿责任。",
 }
 
-// Notice returns the notice of the decision.
+// Notice returns the public notice of the decision on a 投诉; a is the answer that decided it.
 func (f Facts) Notice(a procedure.Answer) procedure.Posted {
 	return procedure.Posted{What: NoticeDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
 }

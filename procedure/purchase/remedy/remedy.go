@@ -47,8 +47,8 @@ const (
 
 func legalBasis(text string) procedure.Basis { return procedure.Basis{Text: text, Tag: "T"} }
 
-// rulingOptions returns the answers to what, which is 质疑 or 投诉. withdrawn is the label of the answer that records a withdrawal.
-// uploaded requires the written ruling as an attachment, since none is generated.
+// rulingOptions returns the possible rulings on a remedy whose name, 质疑 or 投诉, is what. withdrawn is the label of the answer that
+// records a withdrawal. If uploaded is true, every other answer requires the written ruling as an attachment, since none is generated.
 func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 	say := func(a procedure.Answer, label, said, after string, effect procedure.Effect, danger bool) procedure.Option {
 		return procedure.Option{Answer: a, Label: label, Said: said, After: what + "办结，" + after, Effect: effect, Opinion: true, Attachment: uploaded && a != procedure.Abandon, Danger: danger}

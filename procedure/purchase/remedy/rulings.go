@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NameSubject returns as the subject of a 质疑's tasks the warnings that the supplier did not bid or that the contract was signed
-// meanwhile, or "". No user has seen these warnings if the letter came online.
+// NameSubject returns the subject of a 质疑's Receipt and Answer tasks: warnings that the supplier did not bid, or that the contract was
+// signed after the letter came. It returns "" if neither applies. No user has seen these warnings if the letter came online.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
@@ -68,7 +68,8 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return refused, nil
 }
 
-// readPurchase reads a purchase. With lots, State.Serving means that all lots are in performance, and someServed that at least one is.
+// readPurchase reads a purchase, and returns a NotFound error if there is none. For a purchase with lots, it sets r.State.Serving and
+// someServed to the results all and some of lotsInService. Without lots, someServed is false.
 func (i intake) readPurchase(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
 	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {

@@ -76,7 +76,7 @@ func (k *checker) applicationDefaults() map[string]any {
 	return proposed
 }
 
-// checkApplication checks a new or revised application against its tier, and derives the assessment that approvers read.
+// checkApplication validates all fields of an application and its tier's requirements, and derives the assessment for approvers.
 func (k *checker) checkApplication() {
 	f := k.form
 	k.RequireText("title", "买什么", f.Title, 60)
@@ -163,8 +163,8 @@ func (k *checker) checkAmount(field, name string, fen int64) bool {
 	return false
 }
 
-// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's term in months. It also blocks
-// a start more than that term before the filing or after today.
+// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's longest term. It also blocks a
+// start that lies more than that term before the filing, or more than that term after today.
 func (k *checker) checkDates() {
 	f, months := k.form, int(k.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
@@ -180,7 +180,7 @@ func (k *checker) checkDates() {
 	}
 }
 
-// checkStartAfterFiling warns of a start before the filing. If the tier requires a contract, it blocks that, and a missing end date.
+// checkStartAfterFiling warns of a start before the filing. If t requires a contract, it blocks such a start, and a missing end date.
 func (k *checker) checkStartAfterFiling(t Tier) {
 	f := k.form
 	switch {
@@ -249,7 +249,7 @@ func (k *checker) warnOfSameSupplier(own total) {
 	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
-// checkOtherQuotes validates the quotes of the other suppliers, and asks why a lower one was passed over.
+// checkOtherQuotes validates the other suppliers' quotes, 20 at most. If one is lower than the chosen quote, it requires a reason.
 func (k *checker) checkOtherQuotes() {
 	const most = 20
 	f := k.form
@@ -305,7 +305,7 @@ func (k *checker) requireReason(code, field, reason, departure, ask string) {
 	k.Warn(code, field, "%s，理由见申请表", departure)
 }
 
-// amountAtStage returns the final amount at the acceptance and the payment, if entered, and otherwise the amount applied for.
+// amountAtStage returns f.Final at the stages Acceptance and Payment if it is entered, and otherwise the amount applied for.
 func amountAtStage(f Form, stage string) int64 {
 	if stage == Acceptance.Name || stage == Payment.Name {
 		return cmp.Or(f.Final, f.Amount)

@@ -105,7 +105,7 @@ func (k *checker) checkOverrun() string {
 // noContract is said of an overrun that reaches a tier with a written contract.
 const noContract = "须事先签订书面合同，这次没有签订"
 
-// checkUnmetTier requires a reason if the purchase lacks the quotes or the contract of its final amount's tier.
+// checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier, and else clears it.
 func (k *checker) checkUnmetTier(t Tier) {
 	f := k.form
 	var lacks []string

@@ -28,7 +28,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: acceptanceStandard(f.Need)}}}, nil
 }
 
-// acceptanceStandard returns the need as one line for the ledger, or a reference to the contract if it is too long.
+// acceptanceStandard returns need on one line as the ledger's acceptance standard; above 200 characters, a reference to the contract.
 func acceptanceStandard(need string) string {
 	const most = 200 // characters
 	if line := strings.Join(strings.Fields(need), " "); utf8.RuneCountInString(line) <= most {

@@ -138,7 +138,7 @@ func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, vouche
 	return all[at].Number, err
 }
 
-// findVoucherUse names the other case or the contract in which the street has used a form's voucher; empty if none.
+// findVoucherUse returns "办件 number" or "合同 number" for another use of f's voucher by the unit in the year of payment, or else "".
 func (i intake) findVoucherUse(ctx context.Context, who procedure.Filer, f Form) (string, error) {
 	if number, err := i.CaseWithVoucher(ctx, who, f.Voucher, f.PaidOn.Year); err != nil || number != "" {
 		return "办件 " + number, err

@@ -78,7 +78,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(n))}, nil
 }
 
-// endReason says why a purchase has ended early. An approver's opinion is not public.
+// endReason returns in Chinese, for the termination notice, why a purchase ended early. It never quotes an approver's opinion.
 func endReason(s State) string {
 	if s.Closing != nil && s.Closing.Command != "" {
 		return purchase.AbortReason("采购", *s.Closing)

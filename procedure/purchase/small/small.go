@@ -123,7 +123,7 @@ var (
 		}}
 )
 
-// meetingOptions returns copies of options whose labels begin with 会议 and that require an opinion, which names the meeting.
+// meetingOptions copies all options, prefixes each label with 会议, and makes each require an opinion, in which the meeting is named.
 func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	for _, o := range options {
 		o.Label, o.Opinion = "会议"+o.Label, true

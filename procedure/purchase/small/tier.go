@@ -94,7 +94,7 @@ func (t Tier) Describe(pack rules.Pack) string {
 	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.amountRangeText(pack), t.requirementsText(true), t.citeSources(pack))
 }
 
-// citeSources cites the local documents that set the tier. Where they set only some of it, it says which parts.
+// citeSources returns a Chinese note in brackets that cites the local documents behind the tier, and says what is a platform default.
 func (t Tier) citeSources(pack rules.Pack) string {
 	var keys, local []string
 	for _, figure := range []struct {

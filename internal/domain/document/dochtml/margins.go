@@ -44,7 +44,7 @@ type marginBox struct {
 	props            *docx.Node
 }
 
-// fillMarginBoxes distributes the content of a header or a footer over three boxes, by alignment and tabs. at is the box of left-aligned text.
+// fillMarginBoxes spreads a header or footer n over the left, centre and right boxes. Left-aligned text starts in boxes[at].
 func fillMarginBoxes(n *docx.Node, boxes *[3]marginBox, at int) {
 	for k := range n.Children {
 		if k.Name != "w:p" {

@@ -15,7 +15,7 @@ func pt(twips int) string { return strconv.FormatFloat(float64(twips)/20, 'f', -
 
 var hexColour = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
 
-// cssColour returns "#" + value if value is six hexadecimal digits, and the fallback otherwise if it is not.
+// cssColour returns "#" + value if value is six hexadecimal digits. For any other value it returns the second argument.
 func cssColour(value, otherwise string) string {
 	if hexColour.MatchString(value) {
 		return "#" + value

@@ -74,7 +74,7 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 	return columns, cells
 }
 
-// writeRows writes the header rows, or a group of rows with merged cells. first and last say whether they begin and end the table.
+// writeRows writes a group of adjacent rows. table is the w:tblPr; first and last say whether the rows begin and end the table.
 func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
 	if first && isHeaderRow(rows[0]) {
@@ -107,8 +107,8 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 	}
 }
 
-// writeCell writes the content of a cell that is width twips wide and spans so many rows. If height (w:trHeight) is exact, a
-// one-row cell is clipped as in Word, so that cards keep their places on the page.
+// writeCell writes the content of a cell. width is in twips, and rows is the number of rows that the cell spans. If height
+// (w:trHeight) is exact, a one-row cell is clipped as in Word, so that printed cards keep their places on the page.
 func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	if height.Attr("w:hRule") == "exact" && rows == 1 {
 		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)

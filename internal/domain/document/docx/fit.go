@@ -44,7 +44,7 @@ func scaleText(root *Node, sixteenths int) {
 	}
 }
 
-// estimateHeight returns the height of the paragraphs and tables in an element, in twips.
+// estimateHeight returns the height of the paragraphs and tables in n when they are laid out in the given width. Both are in twips.
 func estimateHeight(n *Node, width int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {

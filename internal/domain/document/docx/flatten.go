@@ -49,7 +49,7 @@ type cascade struct {
 	pitch  int
 }
 
-// styleChain returns the style id, preceded by its base styles. An empty or unknown id means the default style of the type kind.
+// styleChain returns the style with the given id, after its base styles. An empty or unknown id selects the default style of kind.
 func (c *cascade) styleChain(kind, id string) (styles []*Node) {
 	const maxChain = 12
 	for s := cmp.Or(c.styles[id], c.styles["default "+kind]); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {

@@ -38,7 +38,7 @@ func New(name string, attrs ...string) *Node {
 	return n
 }
 
-// Val returns an element with the attribute w:val.
+// Val returns a new element with the given name, whose attribute w:val is value.
 func Val(name, value string) *Node { return New(name, "w:val", value) }
 
 // Add appends the children that are not nil, and returns n.
@@ -98,7 +98,7 @@ func (n *Node) walk(yield func(*Node) bool) bool {
 	return true
 }
 
-// Find returns the first element with one of the names in n's subtree, or nil.
+// Find returns the first element with one of the names among n and its descendants, or nil.
 func (n *Node) Find(names ...string) *Node {
 	for k := range n.All {
 		if slices.Contains(names, k.Name) {
@@ -167,7 +167,7 @@ func Run(props *Node, text string) *Node {
 	return New("w:r").Add(props, &Node{Name: "w:t", Text: text})
 }
 
-// Hairline returns an empty paragraph that is one point high.
+// Hairline returns an empty paragraph that is one point high. props are further paragraph properties (children of w:pPr).
 func Hairline(props ...*Node) *Node {
 	return New("w:p").Add(Merge(New("w:pPr").Add(New("w:spacing", "w:line", "20", "w:lineRule", "exact")), New("w:pPr").Add(props...)))
 }

@@ -139,7 +139,7 @@ func newReader(content []byte) (*reader, error) {
 	return r, err
 }
 
-// readBytes returns a part, or nil if the file lacks it.
+// readBytes returns the zip entry name, or nil if it is missing. It deducts the size from r.unpackLeft, and fails beyond that limit.
 func (r *reader) readBytes(name string) ([]byte, error) {
 	f := r.files[name]
 	if f == nil {
@@ -161,6 +161,7 @@ func (r *reader) readBytes(name string) ([]byte, error) {
 	return content, nil
 }
 
+// readXML parses the zip entry name, or returns nil if it is missing. It deducts the size from r.xmlLeft, and fails beyond that limit.
 func (r *reader) readXML(name string) (*Node, error) {
 	content, err := r.readBytes(name)
 	if err != nil {
@@ -266,7 +267,7 @@ func isHeaderOrFooterReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
-// readMargins reads a section's default headers and footers, and the first page's if titlePage. parts holds their zip entries.
+// readMargins reads the default header and footer, and the first page's if titlePage. parts maps {reference, type} to a zip entry.
 func (r *reader) readMargins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
 	for _, reference := range []string{"w:headerReference", "w:footerReference"} {
 		for _, pages := range []string{"default", "first"} {

@@ -80,7 +80,7 @@ type Page struct {
 	Width, Height, Top, Right, Bottom, Left int
 }
 
-// Page returns the layout of a section. The default is A4.
+// Page returns the paper size and margins of the section. The default is A4 with margins of one inch.
 func (s Section) Page() Page {
 	size, margin := s.Props.Child("w:pgSz"), s.Props.Child("w:pgMar")
 	if margin == nil {
@@ -118,7 +118,7 @@ func LineHeight(p *Node) int {
 	}
 }
 
-// Columns returns the widths of a table's grid.
+// Columns returns the widths of a table's grid columns, in twips.
 func Columns(table *Node) (widths []int) {
 	for c := range table.Child("w:tblGrid").Children {
 		widths = append(widths, max(1, c.Int("w:w")))

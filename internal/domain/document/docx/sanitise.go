@@ -95,7 +95,7 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	return []*Node{n}, nil
 }
 
-// splitRun returns one run for each piece of content. Fields other than page numbers become the text that they showed last.
+// splitRun sanitises the run n and returns one run for each child. Word fields other than page numbers become their last shown text.
 func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 	props := n.Child("w:rPr")
 	if props != nil {

@@ -14,8 +14,7 @@ const (
 
 var errExpands = templateError("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
 
-// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. Every error has a message for the
-// user.
+// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. Errors have a message for the user.
 func Clean(upload []byte) ([]byte, error) {
 	file, err := openWithLimit(upload, maxUploadXML)
 	if err != nil {

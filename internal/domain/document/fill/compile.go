@@ -24,7 +24,7 @@ type step struct {
 	kids []*step
 	// fixed means that the element is the same in every document.
 	fixed bool
-	// divides means that a cell of the element is split into columns.
+	// divides means that the step is or contains a block with the layout 分列, which makes one cell for each list item.
 	divides bool
 	item    *docx.ListItem
 
@@ -113,6 +113,7 @@ func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	return s, nil
 }
 
+// hasSplitCell reports whether steps contain a block with the layout 分列 (one cell for each list item), not counting nested tables.
 func hasSplitCell(steps []*step) bool {
 	return slices.ContainsFunc(steps, func(k *step) bool { return k.divides && (k.node == nil || k.node.Name != "w:tbl") })
 }
@@ -217,7 +218,8 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	return s, err
 }
 
-// missingFields names the unprinted required placeholders, each prefixed with within. A list's own count only if it is used.
+// missingFields names the required placeholders that the template lacks, and the Either fields if it uses none of them. within is
+// a prefix for each name. The fields inside a list or group are checked only if the template uses that list or group.
 func (c *compiler) missingFields(fields []*Field, within string) (names []string) {
 	var choices []string
 	for _, f := range fields {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// Fill returns the document for some values, one struct for each scope of Compile. Bodies and tables are filled while they are read.
+// Fill returns the filled document. values has one struct for each scope of Compile, and is read lazily: it must not change afterwards.
 func (t *Template) Fill(values ...any) *docx.File {
 	var sc *scope
 	for _, v := range values {
@@ -88,7 +88,7 @@ func (f *filler) collectSteps(steps []*step, sc *scope) []*docx.Node {
 	return nodes
 }
 
-// fillElement returns a filled element, or nil for a paragraph or a row that its blocks left empty.
+// fillElement returns s's element with the values filled in, or nil for a paragraph or row that its template blocks left empty.
 func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	if s.fixed {
 		return s.node
@@ -114,8 +114,8 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	return n
 }
 
-// hasNumberedParagraph reports whether a step contains a list item. A table with one is filled at once, because a lazily filled table
-// may be read twice.
+// hasNumberedParagraph reports whether s is or contains a paragraph that Word numbers. A table with one is filled at once, because
+// a lazily filled table may be read twice, which would count its numbers twice.
 func hasNumberedParagraph(s *step) bool {
 	return s.item != nil || slices.ContainsFunc(s.kids, hasNumberedParagraph)
 }

@@ -48,7 +48,7 @@ func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func
 	return true
 }
 
-// splitCell yields one cell for each list item, or one empty cell, and records their shares. It returns false if yield does.
+// splitCell yields one cell for each list item, or one empty cell. f.shares records how they divide the width. False means stop.
 func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	if !hasValue(list) {
 		i := slices.IndexFunc(s.kids, isCell)
@@ -71,7 +71,7 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 	return true
 }
 
-// rebuildGrid returns a copy of a table with split cells, whose column grid has a boundary at every edge of a cell.
+// rebuildGrid returns a copy of a table whose cells splitCell has divided. The copy's column grid has a boundary at every cell edge.
 func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 	grid, lines := docx.Columns(table), []int{0}
 	edges := map[*docx.Node][]int{}

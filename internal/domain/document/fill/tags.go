@@ -72,7 +72,7 @@ func parseTag(text string) *tag {
 // tags are the tags of a template by their nodes.
 type tags map[*docx.Node]*tag
 
-// extractTags replaces the text of every tag in a tree by a node, however Word has split it over runs.
+// extractTags replaces each {{…}} in n, even across runs, by a node that it adds to all. It refuses unpaired braces and too many tags.
 func (all tags) extractTags(n *docx.Node) error {
 	for _, k := range n.Kids {
 		if err := all.extractTags(k); err != nil {
@@ -126,7 +126,7 @@ func runText(p *docx.Node) string {
 	return text.String()
 }
 
-// pairBlocks links the start and the end of every block, and returns the starts in document order.
+// pairBlocks links the start and end tags of every block, and returns the starts in document order. It refuses an unmatched tag.
 func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 	var open []*docx.Node
 	for n := range root.All {
@@ -153,7 +153,7 @@ func unclosedError(t *tag) error {
 	return templateError("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。", t, excerpt(t.name))
 }
 
-// unwrapBlockTags replaces the paragraphs and rows that hold nothing but the starts and ends of blocks by these tags.
+// unwrapBlockTags finds the paragraphs and rows under n that hold only start and end tags of blocks, and replaces each by its tags.
 func (all tags) unwrapBlockTags(n *docx.Node) {
 	var kids []*docx.Node
 	for _, k := range n.Kids {
@@ -183,7 +183,7 @@ func (all tags) soleBlockTags(n *docx.Node) (only []*docx.Node) {
 	return only
 }
 
-// hoistBlockTags moves the start and the end of each block until they are siblings, around the runs, paragraphs, cells or rows that it repeats.
+// hoistBlockTags moves each block's start and end tags up the tree until they are siblings. It refuses a misplaced layout block.
 func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 	parents := map[*docx.Node]*docx.Node{}
 	for n := range root.All {

@@ -20,7 +20,7 @@ func (c *compiler) cutOptions(line, known string) (options, string) {
 	return c.parseOptions(words[1:], known), strings.TrimLeft(text, " ")
 }
 
-// withDefaults returns the defaults overridden by o. An alignment or indent in o drops the default alignment, a size its line.
+// withDefaults merges o over defaults. An alignment or indent in o drops the default alignment; a size drops the default line height.
 func (o options) withDefaults(defaults options) options {
 	all := options{}
 	maps.Copy(all, defaults)

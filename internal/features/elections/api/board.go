@@ -317,7 +317,7 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	return rest.Answer(ElectionTrial{Day: day.String(), Line: then.Line, Moves: now.plan.Moves(then.Plan), Findings: then.Plan.Findings}), nil
 }
 
-// checkLegalDeadline returns a block reason if the last lawful day of a stage has passed.
+// checkLegalDeadline returns the schedule's blocking finding on a step of stage whose last lawful day has passed, or the zero value.
 func (s *Service) checkLegalDeadline(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {

@@ -72,7 +72,7 @@ type departure struct {
 }
 
 // currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It omits void
-// elections, and members who were since recalled, unseated or have left. cases are the elections there.
+// elections, and members who were since recalled, unseated or have left. cases must be all election cases in or below that unit.
 func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
 	gone, err := s.listDepartures(ctx, unit)
@@ -181,6 +181,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 	return all, nil
 }
 
+// addMember counts one member in each figure that applies. The member counts as a woman if either woman or the profile says so.
 func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, woman bool) {
 	f.People++
 	if woman || is.Woman {

@@ -143,8 +143,7 @@ type PersonVote struct {
 	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
 
-// electionBlockers returns the answers of a task whose precondition is not met, each with the reason. The workflow makes the
-// same checks.
+// electionBlockers returns those answers of task t whose precondition is not met, each with the reason. The workflow checks the same.
 func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
@@ -172,7 +171,7 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// checkPrecondition returns why precondition on is not met (zero if it is), and a link to the page where the user can meet it.
+// checkPrecondition returns why the precondition named by on is not met (zero if it is), and a link to the page where it can be met.
 func (s *Service) checkPrecondition(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
@@ -192,8 +191,7 @@ func (s *Service) checkPrecondition(ctx context.Context, number, stage string, o
 	return h, nil, nil
 }
 
-// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and the user's
-// rights.
+// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and the user's rights.
 func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectionBoard], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -318,7 +316,7 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 	return v
 }
 
-// markVoided clears Elected, and adds a note to v.Text, for each winner whom any of the ballots has barred. v may be nil.
+// markVoided clears Elected, and adds a note to v.Text, for each winner who is listed as barred in any ballot's result. v may be nil.
 func (v *CountedView) markVoided(ballots []count.Ballot) {
 	if v == nil {
 		return

@@ -157,7 +157,7 @@ func searchTexts(text string) []string {
 	return []string{text}
 }
 
-// recordHandout records that a voter has collected a ballot paper. It checks the user's right and that the poll is open.
+// recordHandout records that a voter has collected a ballot paper. The user must pass authorizeHandouts, and the station checkPollOpen.
 func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
 	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -191,6 +191,7 @@ func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.D
 	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Name: by.Name, At: s.Clock.Now()})
 }
 
+// checkPollOpen loads the count sheets of ballot b and returns the result of b.CheckHandout. It does not check the day or the hours.
 func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ballot, station string) error {
 	sheets, err := s.Counting.CountSheets(ctx, number, b.N)
 	if err != nil {
@@ -199,8 +200,8 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 	return b.CheckHandout(station, sheets)
 }
 
-// addAttendance adds the handout counts to b, and notes on each agreed sheet if it reports another number of ballot papers issued.
-// Without any handouts it compares nothing, and adds nothing to a counted ballot.
+// addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued differ from them.
+// Without a roll it adds nothing. Without any handout it notes no difference, and adds the zero counts only if b has no result yet.
 func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot) error {
 	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 || t.Came == 0 && b.Result != nil {

@@ -51,14 +51,13 @@ type boardNotice struct {
 	Masked bool   // names are shortened to the surname
 }
 
-// isNoticeBoard reports whether a request asks for the public page of an election. Votes have their pages under the same path.
+// isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
 func (s *Service) isNoticeBoard(r *http.Request) bool {
 	_, err := s.boardCase(r)
 	return err == nil
 }
 
-// boardCase returns the election that the path of a GET or HEAD request names, without a permission check. Anything else is
-// not found.
+// boardCase returns the election that the path of a GET or HEAD request names, or else ErrNotFound. It checks no permission.
 func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
 	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
@@ -121,8 +120,7 @@ func (s *Service) nextPollingDay(ctx context.Context, kase record.Case) (calenda
 	return calendar.ParseDate(p.row.Day)
 }
 
-// findVotingDay returns the polling hours and places from the latest notice that has them, or nil if none does or day has
-// passed.
+// findVotingDay returns day with the polling hours and places of the latest notice that has them; nil if none has, or day has passed.
 func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil
@@ -140,6 +138,7 @@ func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay
 	return nil
 }
 
+// newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the next polling day.
 func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
 	for _, n := range slices.Backward(notices) {

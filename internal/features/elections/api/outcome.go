@@ -154,8 +154,8 @@ const (
 	dayHeld    = "held"
 )
 
-// markSteps updates, in the schedule line, the states of the voting step and all later steps from the confirmed results. Dates and
-// stages are not enough: the witness also answers for a ballot that has failed, or that is counted again.
+// markSteps sets, from the confirmed results, the states of the voting step and all later steps in line, the election's schedule. Dates
+// and stages are not enough: the witness's stage is also completed for a ballot that has failed, or that is counted again.
 func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
 	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
 	if at < 0 {
@@ -224,7 +224,7 @@ func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	}
 }
 
-// addVerdict adds whether the result is confirmed, and the votes that each office requires.
+// addVerdict sets v.Confirmed, and the votes that each office needs and each person lacks. Unless confirmed, it rewrites v.Text to say so.
 func (v *CountedView) addVerdict(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
 	v.Confirmed = confirmed

@@ -37,7 +37,7 @@ type FormChoices struct {
 	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing and elected; none for a recall"`
 }
 
-// formChoices returns the lists of people from which the form of a visible election chooses.
+// formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the candidates and the elected.
 func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Reply[FormChoices], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

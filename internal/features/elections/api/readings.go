@@ -108,7 +108,7 @@ func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 	return notes
 }
 
-// archiveReadings adds every entry of the count sheets to the archive, as the session sees it on the election's page.
+// archiveReadings adds one file to a for each entry of the case's count sheets. Figures that the user may not see are left out.
 func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *cases.Archive) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
 	if err != nil {

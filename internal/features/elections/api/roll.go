@@ -285,8 +285,7 @@ type RollObjectionInput struct {
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
-// addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed to change the
-// roll.
+// addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed to change the roll.
 func (s *Service) addRollObjection(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
@@ -316,6 +315,7 @@ type answerRollObjectionInput struct {
 	Body roll.ObjectionAnswer
 }
 
+// answerRollObjection stores the answer to an objection, and whether it is upheld. The user must be allowed to change the roll.
 func (s *Service) answerRollObjection(ctx context.Context, in *answerRollObjectionInput) (*rest.Done, error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {

@@ -175,8 +175,7 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	return rest.Answer(v), err
 }
 
-// findFormerRoll returns the community's last roll if a by-election can reuse it, or nil. Both elections must have the same
-// mode.
+// findFormerRoll returns the community's last roll if f's case is a by-election in the same mode as that roll's election, or else nil.
 func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
 	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil
@@ -195,7 +194,7 @@ func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate
 	return &former, nil
 }
 
-// copyFormerRoll copies the community's last roll to a by-election, where it is checked and corrected like any other.
+// copyFormerRoll stores the community's last roll, renumbered, as a by-election's first version. It refuses a case that has a version.
 func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {

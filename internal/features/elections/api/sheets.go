@@ -67,7 +67,7 @@ type EnteredBy struct {
 
 func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
 
-// findCountActor reports whether, and as which actor, the user may enter count sheets: as an organiser or a witness.
+// findCountActor reports whether, and as which actor, the user has a role that may enter count sheets. It does not check recusal.
 func (s *Service) findCountActor(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	return s.findActor(ctx, kase, access.Enterers(kind))
@@ -90,7 +90,7 @@ func (s *Service) findActor(ctx context.Context, kase record.Case, roles []proce
 	return by, enters, nil
 }
 
-// checkRecusal returns an error if the user is recused from the first stage that has the precondition work (sheets or roll).
+// checkRecusal returns an error if the user is recused from the first stage with an answer that requires work (OnSheets or OnElectorate).
 func (s *Service) checkRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {

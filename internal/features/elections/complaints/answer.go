@@ -31,7 +31,7 @@ type Answer struct {
 	Signed   string    `doc:"答复机关" help:"作出决定的街道办事处或者区政府"`
 }
 
-// Answers returns the document kind of the written answer. It names the complainant, so it needs the right to read that name.
+// Answers returns the document kind of the written answer to a complaint. Only users who may see the complainant's name may read it.
 func Answers() document.Kind {
 	return document.Define(document.Spec[Answer]{
 		Key: "election.complaint_answer", Title: "申诉答复书", Procedures: []procedure.Kind{electing.Complaint}, Template: answerTemplate,

@@ -117,7 +117,7 @@ func (c *Activities) findUnlistedWinners(ctx context.Context, number string, sea
 	return hooks.Unlisted(ctx, number, form, electedNames(seated))
 }
 
-// loadElection reads election and stations from a case's form, under the legal figures. A settled roll gives the number of voters.
+// loadElection reads the election's terms and stations from a case's form and legal figures. A settled roll overrides the voter count.
 func (c *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {
@@ -142,8 +142,7 @@ func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.
 	return procedure.AsBlockReason(Ready(ctx, c.Store, number))
 }
 
-// Ready returns a refusal while count sheets of a case's last ballot are missing or differ. Both the API and the workflow
-// use it.
+// Ready returns a refusal if a case has no ballot, or if its last ballot fails CheckReady. Both the API and the workflow use it.
 func Ready(ctx context.Context, r Reader, number string) error {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil {
@@ -160,9 +159,8 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.CheckReady(sheets)
 }
 
-// CountBallot counts ballot o.N and stores the result. If the sheets are not ready it returns the reason in Why; if they are
-// impossible together it also sets them aside for a new entry. It may be called again after a winner's election has become
-// void.
+// CountBallot counts ballot o.N and stores the result. If the sheets are not ready, it returns the reason in j.Why instead. If their sum
+// is impossible, it also sets them aside to be entered again. It may be called again after a winner's election has become void.
 func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)

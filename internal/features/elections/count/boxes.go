@@ -160,8 +160,8 @@ func (b Ballot) CheckIssuing(station string, today calendar.Date) error {
 	return nil
 }
 
-// CheckAdmission returns an error unless a voter who holds no ballot paper may collect one at a station. discarded is the station at which a
-// repeated poll has discarded the voter's ballot paper; empty: none has.
+// CheckAdmission refuses a voter whom a repeated poll excludes from a station. discarded is the station whose repeated poll discarded the
+// voter's ballot paper, or "". Such a voter may vote only there, and other voters may join a repeated poll only if it is Open.
 func (b Ballot) CheckAdmission(station, discarded string) error {
 	repoll := b.LatestDecision(station, electing.Repoll)
 	switch {

@@ -19,9 +19,8 @@ func (b Ballot) nextRunners(r Result) []rules.Runners {
 	return nil
 }
 
-// assessCandidates completes a count: it sets the runners-up in r, and in j whether a revised result differs, whether the
-// next ballot lacks candidates, and how many winners are not vetted. b.Result is the earlier count, if any; list holds the
-// current candidates.
+// assessCandidates sets r.Runners to the runners-up, j.Changed if a revised result differs from the earlier one in b.Result, j.Short if
+// the second ballot would lack candidates, and j.Unvetted to the number of winners not vetted. list holds the current candidates.
 func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
 	r.Runners = b.nextRunners(*r)
 	if old := b.Result; old != nil && o.Revised {
@@ -50,7 +49,7 @@ func electedNames(seated []rules.Seated) (names []string) {
 	return names
 }
 
-// CancelBallot deletes a ballot that nobody has used, so that it can be opened with other candidates. It reports whether the ballot is gone.
+// CancelBallot deletes ballot n unless it has a handout or a sheet, so that it can reopen with other candidates. It reports if n is gone.
 func (c *Activities) CancelBallot(ctx context.Context, number string, n int) (bool, error) {
 	return c.Store.CancelBallot(ctx, number, n)
 }

@@ -12,8 +12,8 @@ import (
 // CodePolling refuses a count sheet before the polls close.
 const CodePolling = "count.polling"
 
-// CheckPollsClosed returns a refusal until the polls close. The boxes are opened together after that (四川 art. 29), so no sheet and no result
-// exists earlier.
+// CheckPollsClosed returns a refusal before b.ClosesAt; it passes if that time is unknown. The boxes are opened together after the
+// polls close (四川 art. 29), so no sheet and no result exists earlier.
 func (b Ballot) CheckPollsClosed(now time.Time) error {
 	closes := b.ClosesAt()
 	if !now.Before(closes) {
@@ -22,8 +22,8 @@ func (b Ballot) CheckPollsClosed(now time.Time) error {
 	return procedure.Errorf(procedure.Conflict, CodePolling, "投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
 }
 
-// ClosesAt returns when the last station closes on the ballot's day: a decision may have given one later hours. Stations that vote on
-// another day do not hold up the others, whose boxes are opened on the day.
+// ClosesAt returns when the last station closes on the ballot's day, including later hours that a decision gave it; zero if unknown.
+// It ignores void boxes and stations that vote on another day, because the other boxes are opened on the ballot's day.
 func (b Ballot) ClosesAt() time.Time {
 	last := b.Closes
 	for _, s := range b.Stations {

@@ -131,8 +131,8 @@ func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet, and a third
-// person unless e.Third is set; that entry is paired with the one that it equals, and otherwise replaces the older one.
+// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet, and a third person
+// unless e.Third is set. A third person's entry replaces the entry that differs from it, or the older entry if both differ.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	s.Kept = false
 	switch {
@@ -197,7 +197,7 @@ func figureValue(list []figure, what string) int64 {
 	return list[i].n
 }
 
-// listFigures returns all numbers of an entry, each with its label. Names take their spelling from known, which learns new ones.
+// listFigures returns all numbers of an entry, each with its label. It spells names as known does, and adds new names to known.
 func listFigures(e Entry, known spellings) []figure {
 	s := known.respellSheet(e.Count)
 	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
@@ -236,7 +236,7 @@ func (b Ballot) checkStationExists(station string) error {
 	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)
 }
 
-// Check refuses an unknown station, impossible figures and inadmissible write-ins. Figures that only void the ballot pass.
+// Check refuses a count sheet with an unknown station, impossible figures or inadmissible write-ins. Figures that void the ballot pass.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
 	if err := b.checkStationExists(station); err != nil {
 		return err

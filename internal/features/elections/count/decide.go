@@ -17,7 +17,7 @@ type Deciding struct {
 	AsOf     procedure.AsOf    `json:"as_of"` // its command identifies the decision
 }
 
-// DecideStations applies a decision about polling stations to a ballot whose result is not announced.
+// DecideStations stores a decision about polling stations on ballot d.N, and drops the ballot's unannounced result. It is idempotent.
 func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	ctx = d.AsOf.Context(ctx)
 	_, stations, err := c.loadElection(ctx, d.Number, d.Figures)
@@ -27,8 +27,8 @@ func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	return c.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: c.Now()}, stations)
 }
 
-// AddIncident appends a decision about stations, and drops a result that was counted without it. stations are those of the
-// case's form. It returns false if the ballot has the incident already.
+// AddIncident appends decision i to b and drops b's result. If i adds a station, stations (those of the case's form) replace b.Stations.
+// It returns false, and changes nothing, if b has the incident already.
 func (b *Ballot) AddIncident(i electing.Incident, stations []electing.Station) bool {
 	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
 		return false

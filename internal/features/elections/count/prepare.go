@@ -7,8 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Prepare builds the ballot after the former ones, without its day, for printing ballot papers and for opening it. list holds the
-// current candidates. If a second ballot had too few voters, kind First repeats that second ballot.
+// Prepare builds, without its day, the ballot that follows former; it stores nothing. list holds the current candidates. Kind First after
+// a second ballot (which had too few voters) repeats that second ballot. A ballot that continues the last one fails if that has no result.
 func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
 	var last Ballot
 	if len(former) > 0 {

@@ -35,7 +35,7 @@ func Readings(round int, versions []Sheet) (all []Reading) {
 	return all
 }
 
-// reading returns an entry together with how the sheet's two entries compare.
+// reading returns e as a Reading, which notes whether the two entries of s agree, and the lines on which they differ.
 func (s Sheet) reading(e Entry, station string, round int) Reading {
 	r := Reading{Entry: e, Station: station, Round: round, Agreed: s.Agreed()}
 	for _, d := range s.Differences() {

@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Count computes b's result from its stations' sheets; barred names people who cannot be elected. former are the earlier ballots,
-// in order, which a tie-break needs. It refuses sheets that are not ready, and with CodeResult those that are impossible together.
+// Count computes b's result from its stations' sheets. barred names people who cannot be elected; former are the earlier ballots in order,
+// which a tie-break needs. It refuses sheets that fail b.CheckReady, and returns CodeResult if their summed figures are impossible.
 func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
 	if err := b.CheckReady(sheets); err != nil {
 		return Result{}, err
@@ -54,8 +54,8 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	return r, nil
 }
 
-// sumSheets adds up the agreed sheets of the stations that count, and notes the void, over-full and implausible ones. It
-// elects nobody.
+// sumSheets adds up the stations' agreed sheets, with names spelt as in known, and elects nobody. It omits void boxes and sheets that
+// b.WhyLeftOut excludes, adds b.voidBoxTurnout, and notes the stations whose sheets are excluded, over-full or implausible.
 func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
@@ -105,7 +105,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	return r
 }
 
-// tiedBallot finds the ballot on which votes were equal, and the valid re-votes that have been held on it.
+// tiedBallot returns the last valid ballot in former that is no tie-break, and the valid tie-breaks after it. It fails if there is none.
 func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
 	for _, earlier := range slices.Backward(former) {
 		switch {

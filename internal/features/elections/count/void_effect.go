@@ -23,8 +23,8 @@ func (b Ballot) withDecision(d electing.Decision) Ballot {
 	return b
 }
 
-// voidEffect returns whether leaving out the boxes of the stations in void changes, may change or cannot change the result. Their
-// ballots that no agreed sheet covers are tried at the extremes: all spoilt, and all for each person in turn.
+// voidEffect returns whether voiding the stations in void changes, may change or cannot change the result, or leaves too few voters. It
+// tries their uncounted ballots as all spoilt and as all for each person in turn. It returns VoidUnknown if b cannot be counted.
 func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
 	without, err := b.Count(former, sheets, b.Election.Barred)
 	if err != nil {
@@ -104,7 +104,7 @@ func candidatesAndWriteIns(c rules.Contest, s rules.CountSheet) []string {
 	return names
 }
 
-// outcomeKey is equal for two results that elect the same people and have the same next step.
+// outcomeKey returns a text that is equal for two results with the same state, the same next step and the same winners.
 func outcomeKey(r rules.ElectionResult) string {
 	text := fmt.Sprint(r.State, r.Next)
 	for _, o := range r.Offices {
@@ -133,8 +133,7 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	return s
 }
 
-// incidentNotes returns a Chinese sentence for each station with a decision in force, and the effect of the void boxes on
-// the result.
+// incidentNotes returns a Chinese sentence for each station with a decision in force, and the effect of the void boxes on the result.
 func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {

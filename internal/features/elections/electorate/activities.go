@@ -33,8 +33,8 @@ type Changes struct {
 	Corrected bool  `json:"corrected"`
 }
 
-// ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication. published
-// and voters are the time of that publication and the number of voters in it.
+// ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication. published and voters
+// are the time of that publication and the number of voters in it. Without a stored roll it returns the zero value.
 func (c *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
 	versions, err := c.Store.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 {

@@ -53,7 +53,7 @@ type Prints struct {
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // digest of the name and the masked identity number
 }
 
-// newMatchDigests returns the keyed digests that match a person across rolls: of name and masked ID, and of the full ID if known.
+// newMatchDigests returns the keyed digests that match a person across rolls: one of name and masked ID, and one of the full ID if known.
 func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
@@ -100,7 +100,7 @@ type Twice struct {
 	No        string `json:"no"`
 	Name      string `json:"name"`
 	Case      string `json:"case"`
-	Community string `json:"community"` // unit
+	Community string `json:"community"` // the unit code of the other community
 }
 
 // Appeal is an objection to the roll (申诉).
@@ -235,7 +235,7 @@ func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, er
 	}
 }
 
-// AllVoters returns all voters of a roll, by number.
+// AllVoters returns all voters on the newest version of case number's roll, sorted by roll number.
 func AllVoters(ctx context.Context, r Reader, number string) (all []Elector, _ error) {
 	for voters, err := range Pages(ctx, r, number) {
 		if err != nil {
@@ -265,7 +265,7 @@ func FindDuplicates(ctx context.Context, r Reader, number string, p Place) ([]Tw
 // NormalizeName returns the form of a name in which rolls compare it.
 func NormalizeName(name string) string { return identity.BareName(name) }
 
-// AssignNumbers sorts the voters of a new roll by group and home, the order of door-to-door visits, and numbers them.
+// AssignNumbers sorts voters in place by group and home, which is the order of door-to-door visits, and numbers them from 1.
 func AssignNumbers(voters []Elector) {
 	type place struct{ group, home string }
 	order := make(map[string]place, len(voters))

@@ -19,8 +19,7 @@ type Enrolment struct {
 	Since string `json:"since,omitempty" maxLength:"10" doc:"of a worker: since when he works here"`
 }
 
-// Voter validates the person by the rules of an import, and returns the line for the roll. If the person may not vote, the
-// error gives the reason.
+// Voter validates e by the rules of an import and returns it as a voter. It refuses a person who may not vote or whose age is unknown.
 func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts := make([]string, len(spec.Columns))
 	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home

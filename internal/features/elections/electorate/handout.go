@@ -12,7 +12,7 @@ type Handout struct {
 	Ballot  int       `json:"ballot"` // which vote of the case, from 1
 	No      string    `json:"no"`     // the voter's number on the roll
 	Station string    `json:"station"`
-	By      string    `json:"by"` // the user who recorded the handout
+	By      string    `json:"by"` // the ID of the user who recorded the handout; Name is that user's name
 	Name    string    `json:"name"`
 	At      time.Time `json:"at"`
 }

@@ -36,7 +36,7 @@ type Report struct {
 	Kept   int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
 }
 
-// Read parses and validates a roll file, and returns its voters with the report. name is the file's name.
+// Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and the rejected rows.
 func Read(name string, content []byte, o Occasion) (Report, error) {
 	t, err := table.Read(name, content, spec, o.Answers)
 	if err != nil {
@@ -63,12 +63,12 @@ type draft struct {
 type reader struct {
 	*table.Table
 	Occasion
-	drafts []*draft          // those that are kept from the current version first
+	drafts []*draft          // the voters kept from the current version, then the file's rows
 	groups map[string]string // the name of each group, by identity.GroupKey
 	wishes bool              // some row says whether the person has registered
 }
 
-// readTable validates the rows of a table and returns the voters with the report.
+// readTable validates t's rows, marks the bad ones in t, and reports the valid voters, numbered from 1. The report omits o.Current.
 func readTable(t *table.Table, o Occasion) (report Report) {
 	r := reader{Table: t, Occasion: o, groups: map[string]string{}}
 	if o.Add || t.Corrected {
@@ -108,7 +108,7 @@ func parseStoredHome(home string) identity.Place {
 	return identity.Place{Room: home}
 }
 
-// readPerson parses a row. It rejects the row if a cell is invalid, and leaves it out if the person may not vote.
+// readPerson parses a row into a draft. It marks the row as rejected if a cell is invalid, or as left out if the person may not vote.
 func (r *reader) readPerson(row *table.Row) *draft {
 	d := &draft{row: row, home: places.Of(row)}
 	v := &d.voter
@@ -149,7 +149,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	return d
 }
 
-// readIDNumber reads a row's identity number, and from it when the person comes of age.
+// readIDNumber sets d's identity number, match digests and date of coming of age. It rejects the row if the number is absent or invalid.
 func (r *reader) readIDNumber(d *draft) {
 	text := d.row.Require(colID)
 	if text == "" {
@@ -228,7 +228,7 @@ func (r *reader) checkAges() {
 	}
 }
 
-// checkDuplicates rejects or leaves out the people and households that are on the roll twice.
+// checkDuplicates leaves out repeated persons (asking the user if in doubt), and rejects reused IDs and second household representatives.
 func (r *reader) checkDuplicates() {
 	own := slices.DeleteFunc(slices.Clone(r.drafts), func(d *draft) bool { return !d.row.Good() })
 	mentions := make([]identity.Mention, len(own))

@@ -25,7 +25,7 @@ type Composition struct {
 	SexOpen, PartyOpen, PeopleOpen int
 }
 
-// Add counts n voters who have the same traits.
+// Add adds to c's counts n voters who all have the traits t.
 func (c *Composition) Add(t Traits, n int) {
 	c.Voters += n
 	for _, f := range []struct {

@@ -53,7 +53,7 @@ type BallotBox struct {
 
 const boxesInLine = 6
 
-// ballotOffice lays out a contest's candidates and writeIns empty boxes in rows of even length. order is the caption of their order.
+// ballotOffice lays out c's candidates, then writeIns empty boxes, in rows of similar length. order is a caption that names their sorting.
 func ballotOffice(label string, c rules.Contest, order string, writeIns int64) BallotOffice {
 	o := BallotOffice{Label: label, Seats: c.Seats, Order: order, Candidates: c.Candidates, WriteIns: blanks(writeIns)}
 	var boxes []BallotBox
@@ -157,7 +157,7 @@ func (s Source) listBallotPapers(title string, papers func(election, round) []Ba
 	})
 }
 
-// newBallotDocument returns the document of p's ballot papers, titled paper. Once p is over, it is marked as a used specimen.
+// newBallotDocument returns the document of p's ballot papers; paper begins its title. If p.over is set, it is marked as a used specimen.
 func newBallotDocument[T any](p poll, paper string, data func() T) document.Document[T] {
 	if p.name != "" {
 		paper += "（" + p.name + "）"

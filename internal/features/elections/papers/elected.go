@@ -110,7 +110,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	return c
 }
 
-// retiredWinners returns those who had enough votes, and have withdrawn or died since the ballot papers went out.
+// retiredWinners returns the names of the people who had enough votes, but have withdrawn or died since the ballot papers were issued.
 func (e election) retiredWinners(all []confirmedResult) []string {
 	var passed []string
 	for _, a := range all {
@@ -164,7 +164,8 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 	return m
 }
 
-// defineOutcomeDocument defines a document on the elected committee, available from the time that fact returns if a winner remains.
+// defineOutcomeDocument defines a document about the elected committee, which becomes available at the time that fact returns. The document
+// is not listed if there is no winner or rulings have unseated all winners. key also names its template.
 func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact) document.Kind {
 	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: mustReadTemplate(key), Sample: T(sampleCommittee()),
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {

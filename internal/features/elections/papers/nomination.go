@@ -37,7 +37,7 @@ type Nominee struct {
 // signatureLines is how many nominators sign on a blank form, and the most empty lines on a filled one.
 const signatureLines = 15
 
-// nominations returns the data of the nomination forms of some nominees.
+// nominations returns the template data of the nominees' nomination forms. The heading uses the name that the community had at time at.
 func (e election) nominations(at time.Time, nominees ...Nominee) Nominations {
 	var seats []string
 	for _, c := range e.Election.Contests {

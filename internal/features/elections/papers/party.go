@@ -60,8 +60,8 @@ type partyVote struct {
 	writeIns int64
 }
 
-// votes returns the votes that need a ballot paper: that on the members, a tie-break while it is due, and a blank one for
-// what the meeting decides on the spot (a tie-break, open seats, the secretary).
+// votes returns the votes that need a ballot paper: the election of the members, a tie-break while one is due and, until a secretary is
+// elected, a vote with blank names for what the meeting decides on the spot (a tie-break, open seats, the secretary).
 func (e partyElection) votes() []partyVote {
 	all := []partyVote{{Fact: e.Approved, id: "members", contest: rules.Contest{Seats: e.Seats, Candidates: e.Candidates}, writeIns: e.Seats}}
 	if e.RunoffDue.Known() {

@@ -45,7 +45,7 @@ type ProxyCard struct {
 	AgentNo string `doc:"受托人编号" help:"选民名单上的编号"`
 }
 
-// numberProxies returns the proxies with roll numbers added for the names that match exactly one line of the roll.
+// loadProxiesWithRollNumbers returns e.Proxies with roll numbers: that of the only voter who matches a name, or else the one entered.
 func (s Source) numberProxies(ctx context.Context, e election) ([]electing.Proxy, error) {
 	var names []string
 	for _, p := range e.Proxies {

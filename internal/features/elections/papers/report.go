@@ -68,8 +68,8 @@ type confirmedResult struct {
 	result count.Result
 }
 
-// loadResults returns the confirmed results of a case in order, from its events: the stored ballot may have been counted
-// again.
+// loadResults returns a case's confirmed results in order. It takes them from the events, because a recount replaces the stored result.
+// It skips a confirmation that has no tally or whose ballot is no longer stored.
 func (s Source) loadResults(ctx context.Context, e election) (all []confirmedResult, err error) {
 	rounds, err := s.loadRounds(ctx, e)
 	if err != nil {

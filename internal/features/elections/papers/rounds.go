@@ -51,7 +51,7 @@ type poll struct {
 	over     bool
 }
 
-// polls returns r's voting day and each station's repeated poll. Each gets its own ballot papers, to tell discarded ones apart.
+// polls returns one poll for r's voting day and one for each station that votes again; each poll gets distinguishable ballot papers.
 func (e election) polls(r round) []poll {
 	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
 	for i, station := range r.Stations {
@@ -65,7 +65,8 @@ func (e election) polls(r round) []poll {
 	return all
 }
 
-// loadRounds returns a case's stored ballots in order, then the coming one, if any. That has no Ballot until it is announced.
+// loadRounds returns a case's stored ballots in order and, if those are over and another is planned, a round for that next ballot. The
+// Ballot field of this last round is zero until its day and candidates are published.
 func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	stored, err := s.Counts.ElectionBallots(ctx, e.kase.Number)
 	if err != nil {
@@ -97,7 +98,7 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	return append(all, next), err
 }
 
-// currentRound returns the ballot that is being held, is counted again or comes next. Its Fact is zero if there is none.
+// currentRound returns the round that is being held, is being recounted or comes next, or the zero round if there is none.
 func (s Source) currentRound(ctx context.Context, e election) (round, error) {
 	all, err := s.loadRounds(ctx, e)
 	for _, r := range slices.Backward(all) {

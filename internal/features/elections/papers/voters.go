@@ -49,7 +49,7 @@ const (
 	mostRepresentatives = 300
 )
 
-// formatPlaces lists the polling stations briefly enough for a voter card. A voter may go to any of them.
+// formatPlaces lists the polling stations, without mobile boxes, for a voter card. If they do not fit, the text refers to the notice.
 func formatPlaces(places []electing.Place) string {
 	var full, names []string
 	for _, p := range places {
@@ -65,8 +65,8 @@ func formatPlaces(places []electing.Place) string {
 	return "见投票时间和地点公告"
 }
 
-// waitForSettledRoll returns the fact that makes a document with voters' names available. That is the argument then, unless an
-// imported roll is not settled yet (a fact that awaits this) or is erased (the zero fact, which lists no document).
+// factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the argument then. If an
+// imported roll is not settled, it returns a pending fact. If the roll is erased, it returns the zero fact, which lists no document.
 func (s Source) waitForSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
@@ -106,7 +106,7 @@ func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) 
 	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
 }
 
-// groupVoters groups voters by residents' group. Roll order does not, because voters who were added later come last.
+// groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand outside their group.
 func groupVoters(voters []Voter) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {

@@ -185,8 +185,8 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 	return sheet, err
 }
 
-// SettleBallot stores r as the result of ballot n. A nil r drops the stored result, if any, and starts a recount of the stations
-// that the scrutineer (监票人) has chosen, or of all.
+// SettleBallot stores r as the result of ballot n. If r is nil and a result is stored, it drops that result and starts a recount of the
+// stations that the scrutineer (监票人) has chosen, or of all.
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
@@ -197,7 +197,7 @@ func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *coun
 	})
 }
 
-// ReopenSheets makes all stations count ballot n again. It does nothing if the ballot has a result or is past that count round.
+// ReopenSheets starts a new count round for all stations of ballot n, unless the ballot has a result or its count round is not round.
 func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
 		if b.Result == nil && b.Round == round {

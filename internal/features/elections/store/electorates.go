@@ -55,7 +55,7 @@ type voterRow struct {
 	Number     string
 	Shown      string
 	Traits     string // JSON; empty on rolls that were imported before traits were stored
-	Body       string // encrypted; empty: erased
+	Body       string // the encrypted electorate.Elector; empty once it is erased
 }
 
 func (voterRow) TableName() string { return "electorate_voters" }
@@ -141,7 +141,7 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 	return decryptVoters(people, rows)
 }
 
-// FormerRoll returns the community's last settled roll before p.Day that is not erased, or the zero value.
+// FormerRoll returns the community's latest settled, unerased roll for a day before p.Day, other than case number's, or the zero value.
 func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
 	result := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
@@ -182,7 +182,7 @@ func (r *Reader) Namesakes(ctx context.Context, number string, names []string) (
 	return r.findLinesByName(ctx, number, names, "until = 0")
 }
 
-// StruckOff returns the lines with one of the names that a later version of the roll has removed or replaced.
+// StruckOff returns the roll lines that a later version has removed or replaced, limited to those that have one of the names.
 func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.findLinesByName(ctx, number, names, "until > 0")
 }

@@ -47,7 +47,7 @@ func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters
 	return all, nil
 }
 
-// Attendance counts a ballot's handouts by group and station, against the roll of that time.
+// Attendance counts a ballot's uncancelled handouts by group and station, and the voters of the roll version of its latest handout.
 func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (electorate.Attendance, error) {
 	var papers []electorate.HandedOut
 	err := r.db.Read(ctx).Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, ballot).
@@ -139,7 +139,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 	return h, err
 }
 
-// TakeBackHandout marks a voter's handout as cancelled. It is idempotent.
+// TakeBackHandout cancels voter h.No's handout in ballot h.Ballot, if there is one. h.Name and h.At say who cancels it, and when.
 func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error {
 	if err := db.CheckText(h.Name); err != nil {
 		return err

@@ -23,8 +23,8 @@ func discardMark(b count.Ballot, id string) string {
 	return discardedBy + strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
 }
 
-// AddIncident applies station incident i to ballot n, and is idempotent. A repeated poll drops the ballot's result, sets its
-// stations' sheets aside and cancels their handouts; revoking it restores the sheets and handouts.
+// AddIncident idempotently applies station incident i to ballot n; stations are passed to Ballot.AddIncident. A repeated poll drops the
+// result, sets its stations' sheets aside and cancels their handouts. Revoking the repeated poll restores the sheets and handouts.
 func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b

@@ -35,7 +35,7 @@ func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorat
 	})
 }
 
-// AddRollObjection stores an objection, unless the roll is settled. The same id again changes nothing.
+// AddRollObjection stores and returns o, and refuses if the roll is settled or missing. If o.ID is already stored, it changes nothing.
 func (w *Writer) AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error) {
 	o.At = db.Clean(o.At)
 	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {

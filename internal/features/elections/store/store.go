@@ -40,8 +40,7 @@ type Writer struct {
 	rolls *rolls.Safe
 }
 
-// New returns the store on the core's database, and registers its personal data with the core. Only the committees' terms
-// need the hooks.
+// New returns a store on s's database, and registers with s how to encrypt and erase rolls. hooks are used only for committees' terms.
 func New(s *core.Store, hooks map[procedure.Kind]electing.Hooks) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls()}
 	s.RegisterPersonal("elections", core.Personal{

@@ -37,7 +37,7 @@ func parseOptionalDay(text string) (calendar.Date, error) {
 	return calendar.ParseDate(text)
 }
 
-// TermRules returns a district's legal figures for the terms of committees.
+// TermRules returns a district's legal figures for committees' terms, or the zero value if no procedure elects whole committees.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
 	loadRules := r.hooks[r.fullElectionKind()].TermRules
 	if loadRules == nil {
@@ -124,8 +124,8 @@ func (r termRow) copyTo(t *electing.Term) (err error) {
 	return err
 }
 
-// readTermElections returns for each community the day of its last election and the election under way. An election that was
-// abandoned or declared void began no term.
+// readTermElections returns a Term for each community, with only two fields set: Elected, the day of its last completed election that no
+// ruling has declared void, and Case, the number of its running election.
 func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
 	var rows []struct {
 		Number, Form string

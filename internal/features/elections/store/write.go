@@ -20,7 +20,7 @@ func rollNotFound(number string) error {
 	return db.NotFound(electorate.CodeNone, "办件 %.40s 还没有选民名单", number)
 }
 
-// changeRoll runs f while a roll is locked, and saves what f changed of it.
+// changeRoll runs f in a transaction while the roll is locked, and saves f's changes to its row. It returns CodeNone without a roll.
 func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readRoll(db.ForUpdate(tx), number)
@@ -173,6 +173,7 @@ func (w *Writer) ReopenElectorate(ctx context.Context, number string) error {
 	return err
 }
 
+// setSettled marks a case's roll as final or not, and returns its number of voters. Without a roll it does nothing and returns 0.
 func (w *Writer) setSettled(ctx context.Context, number string, settled bool) (voters int64, err error) {
 	err = w.changeRoll(ctx, number, func(_ *gorm.DB, row *rollRow) error {
 		row.Settled = settled && row.Version > 0

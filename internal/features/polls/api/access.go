@@ -19,7 +19,7 @@ type loadedPoll struct {
 	kase        record.Case
 	proc        procedure.Procedure
 	poll        ballot.Poll
-	who         *access.Principal // in the posts that see the case
+	who         *access.Principal // the caller, limited to the posts that see the case
 	actor       procedure.Actor   // in which post, and for whom, the person acts
 	isOrganiser bool              // the person organises the vote
 	canEnter    bool              // the person may enter what came in on paper or at the door
@@ -132,8 +132,8 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) err
 // isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
 func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
-// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if results are hidden,
-// until the close. A hidden poll voided without a result stays secret, or a user who can end a vote could read its choices.
+// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden is set, also before
+// the close. A hidden poll that was voided without a result stays secret; otherwise a user could end a vote to read its choices.
 func hidesChoices(p ballot.Poll) bool {
 	return p.Entering || p.Hidden && (isRunning(p) || p.State == ballot.Void && p.Result == nil)
 }

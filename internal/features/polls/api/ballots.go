@@ -45,7 +45,7 @@ type castBallots struct {
 	Numbers []string
 }
 
-// buildBallotsPage returns page data that list the ballot numbers by choice and who has voted, or a 404 unless hasBallotList.
+// buildBallotsPage returns a ballotsPage, which lists ballot numbers by choice and who has voted. It returns a 404 unless hasBallotList.
 func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if !hasBallotList(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}

@@ -12,8 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// findBlockers returns the answers of a task whose precondition is not met, each with the reason. The workflow makes the same
-// check.
+// findBlockers returns a Blocker for each answer of task t whose precondition is not met. The workflow makes the same check.
 func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
@@ -35,7 +34,7 @@ func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t re
 	return blocked, nil
 }
 
-// firstStepFor returns a link to the page on which the user can meet precondition on, refused with error code, or nil if none helps.
+// firstStepFor returns a link to the page where the user can fix the refusal with this error code, or nil. on is the unmet precondition.
 func firstStepFor(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {

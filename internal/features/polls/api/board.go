@@ -17,8 +17,8 @@ import (
 
 const shownLetterRuns = 20
 
-// Board returns the organiser's view of a vote. It reads the store's running totals, never ballots, so it is as fast
-// with a million voters as with ten.
+// Board returns the organiser's view of a vote to anybody who sees the case, without the data that the caller may not read. It reads the
+// store's running totals, never ballots, so its cost does not grow with the number of voters.
 func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board], error) {
 	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
@@ -234,7 +234,7 @@ func sumCells(cells []ballot.Cell) ballot.Cell {
 	return sum
 }
 
-// buildingNames joins names of buildings: 3、4、7 号楼.
+// buildingNames joins the names of up to 8 buildings, as in 3、4、7 号楼. If there are more, it appends their total number.
 func buildingNames(names []string) string {
 	if len(names) == 1 {
 		return names[0]

@@ -25,8 +25,8 @@ type DaysInput struct {
 // maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
 const maxDaysAhead = 366
 
-// previewVotingDays returns the voting days that a notice published today would name, or nil if they cannot be chosen any more. p
-// comes from withVotingWindow.
+// previewVotingDays returns the voting days that a notice published today would name. It returns nil if the days are already fixed, the
+// vote is on an official platform, or the case has no schedule. p must be a result of withVotingWindow.
 func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
 	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
@@ -64,7 +64,8 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 	return s, cal, err
 }
 
-// ChooseDays sets the voting days that the notice is going to name.
+// ChooseDays stores the voting days that the organiser chose for the coming notice. It refuses days within the notice's minimum period
+// or more than maxDaysAhead ahead, and refuses once the notice is published.
 func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {

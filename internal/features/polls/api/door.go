@@ -157,7 +157,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	return rest.Answer(out), nil
 }
 
-// findWitness returns the witness that a request names, and refuses the caller and anybody who may not witness a door ballot.
+// findWitness returns the witness whom the request names. It returns an error if that is the caller or somebody who may not be a witness.
 // If several possible witnesses have that name, it returns an Actor with the name and no account.
 func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) (procedure.Actor, error) {
 	named := func(u record.User) bool {
@@ -195,7 +195,7 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 	}
 }
 
-// NameCanvassers replaces the people who may take ballots at the door, and notifies each of them once.
+// NameCanvassers replaces a poll's canvassers and notifies each of them once. It refuses an account that holds no post in the district.
 func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {

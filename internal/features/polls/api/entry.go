@@ -32,8 +32,8 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-// redactSheet returns s without the choice and proxy in other users' entries, until the ballot counts. If hidden is true, it
-// removes them from all entries.
+// redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already counted. If hidden
+// is true, it blanks them in all entries, counted or not.
 func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
@@ -51,7 +51,7 @@ func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	return s
 }
 
-// redactCertified removes the figures of a certified result that another person has entered and nobody has confirmed.
+// redactCertified returns p without the totals of its certified result if somebody other than user entered them and they are unconfirmed.
 func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	if c := p.Imported; c != nil && c.Second == "" && c.By != user {
 		covered := *c
@@ -61,8 +61,7 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	return p
 }
 
-// EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person
-// enters the same.
+// EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry agrees (double entry).
 func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
 	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {

@@ -19,7 +19,7 @@ const maxSheetsInMessage = 10
 // entryPage returns the console path of the page on which a poll's paper ballots are entered.
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
 
-// hasLateEntry reports whether the vote has closed with a period in which new paper ballots are entered.
+// hasLateEntry reports whether p is taking entries after its close, and has a deadline for them (EntryUntil) later than the close.
 func hasLateEntry(p ballot.Poll) bool {
 	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
 }
@@ -87,8 +87,8 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
-// reminderDay returns the day of a reminder about sheets: today from the last voting day on, and before that the day after the
-// latest entry made before today. due is false if no sheet qualifies.
+// reminderDay returns the day that keys a reminder about sheets, so that each is sent once. From the last voting day on it is today; before
+// that it is the day after the latest entry made before today. due is false if there is no such sheet.
 func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Date, due bool) {
 	today := calendar.DateOf(now)
 	if today.DaysUntil(calendar.DateOf(procedure.LastMoment(closes))) <= 0 {

@@ -56,7 +56,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *PollQuery) (*rest.Stream, e
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
-// turnoutCells returns the cells for voters, ballots, and turnout by heads and by area; empty without a roll or on another platform.
+// turnoutCells returns four cells: voters, ballots, turnout by heads and by area. They are blank without a roll or on an official platform.
 func turnoutCells(p PollRow) []any {
 	t := p.Turnout
 	if p.Platform != "" || t.Voters == 0 {

@@ -24,7 +24,7 @@ type TestView struct {
 
 var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}
 
-// measures evaluates the rule's tests on the ballots so far, by heads and by area; only the quorum tests while choices are secret.
+// measures evaluates the rule's tests on the ballots so far, by heads and by area. While choices are secret it returns only quorum tests.
 func (v pollStanding) measures() ([]MeasureView, error) {
 	p := v.poll
 	rule := p.Rule

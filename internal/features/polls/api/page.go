@@ -49,7 +49,7 @@ type noticePage struct {
 // receiptCheck is the result of looking up a receipt: its proof, or in Why the reason that there is none.
 type receiptCheck struct {
 	Proof *ballot.Proof
-	Place int64  // from 1
+	Place int64  // the ballot's position in the ledger, from 1
 	Cast  string // 同意，3月2日 00:00 收到
 	// Listed is the ballot's number on the list of ballots, which is there after the count.
 	Listed string
@@ -61,8 +61,7 @@ var pollStates = map[ballot.PollState]string{
 	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经终止，没有结果。",
 }
 
-// Page serves the public pages of a vote: its notice and, under that path, its roll and its list of
-// ballots.
+// Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
 func (h *Handlers) Page(g *gin.Context) {
 	escaped, roll := strings.CutSuffix(strings.TrimPrefix(g.Request.URL.EscapedPath(), urlpath.Public), wallSuffix)
 	escaped, ballots := strings.CutSuffix(escaped, ballotsSuffix)
@@ -86,8 +85,8 @@ func (h *Handlers) Page(g *gin.Context) {
 	}
 }
 
-// sendList responds with the printable page that read builds. A list reads the whole poll, so it takes one of the few export
-// slots; without a free one it returns status 429.
+// sendList renders template t with the data that read builds for poll number. Since read loads the whole poll, sendList holds one of the
+// maxExports export slots meanwhile; if none is free, it returns an error with status 429.
 func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
 	select {
 	case h.exports <- struct{}{}:
@@ -137,7 +136,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	return nil
 }
 
-// checkReceipt looks up a typed tracker, and returns its inclusion proof or the reason why there is none.
+// checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason that there is none.
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
 	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, normalizeTracker(asked))
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok {

@@ -27,7 +27,7 @@ type pollStanding struct {
 	channels map[ballot.Channel]int64
 }
 
-// forecast predicts whether the vote is already decided. It returns nil while choices are hidden or the roll is not frozen.
+// forecast predicts from the ballots so far whether the vote will pass. It returns nil while choices are secret or the roll is not frozen.
 func (v pollStanding) forecast() (*rules.Forecast, error) {
 	p := v.poll
 	if hidesChoices(p) || p.All.Heads == 0 {

@@ -102,7 +102,7 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
 }
 
-// streamExport streams write's output as the download name. It refuses unless isExportable, and with 429 while maxExports run.
+// streamExport streams write's output as a download called name. It refuses unless isExportable(p), and with 429 if all slots are busy.
 func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
 ) (*rest.Stream, error) {

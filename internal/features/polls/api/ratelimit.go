@@ -30,7 +30,7 @@ type guessLimiter struct {
 
 func newGuessLimiter() *guessLimiter { return &guessLimiter{clearsAt: map[netip.Prefix]time.Time{}} }
 
-// countWrongCode records a wrong code from an address. A positive wait means that the address is over its limit for that long.
+// countWrongCode records a wrong code from an address and returns 0. Over the limit it records nothing and returns how long to wait.
 func (g *guessLimiter) countWrongCode(from netip.Prefix, now time.Time) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -56,7 +56,7 @@ func (g *guessLimiter) evictAddresses(now time.Time) {
 	}
 }
 
-// rateLimitKey returns the client's IPv4 address, or the /64 of one IPv6 customer.
+// rateLimitKey returns the client's IPv4 address or IPv6 /64 network. Clients with an unreadable address share the zero Prefix.
 func (h *Handlers) rateLimitKey(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddr(h.Proxies.Client(r))
 	if err != nil {

@@ -50,8 +50,8 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	return rest.Answer(r), err
 }
 
-// notifyVisitors sends the number of non-voters to the organising unit's posts that go from door to door, and returns the posts'
-// titles. Each gets at most one message a day for each building.
+// notifyVisitors tells the organising unit's posts in visitorRoles that silent voters have not voted, and returns the posts' titles.
+// An empty building means the whole roll. Each post gets at most one message a day for each building.
 func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
 	users, err := h.Reader.Users(ctx, record.UserFilter{Unit: m.poll.Unit, InUse: true})
 	if err != nil {

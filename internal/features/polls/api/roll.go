@@ -37,8 +37,8 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
 }
 
-// readRoll validates and parses an uploaded roll; with add, its rows are added to the current roll. answered is the JSON of the
-// user's answers to the import's questions, which the unit's saved answers complete.
+// readRoll parses and validates an uploaded roll, and stores nothing. With add, the report also includes the current roll's lines.
+// answered is the JSON of the user's answers to the import's questions; the unit's saved answers fill in the missing ones.
 func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
 	upload, err := rest.TableUpload(file, answered, maxRollBytes)
 	if err != nil {
@@ -99,8 +99,8 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	return rest.Answer(r), nil
 }
 
-// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the workflow. It
-// refuses unless the user has accepted the report of CheckRoll.
+// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the workflow. It refuses
+// a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad rows that the user has not chosen to skip.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
@@ -152,7 +152,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	return rest.Answer(v), err
 }
 
-// checkRollReason returns the reason to store with a new version of the roll. A correction must state one, for the roll's history.
+// checkRollReason returns the reason to store with a new version of the roll. It refuses an empty why if an earlier version exists.
 func (h *Handlers) checkRollReason(ctx context.Context, number, why string) (string, error) {
 	why = strings.TrimSpace(why)
 	if err := rest.OneLine("why", why); err != nil {

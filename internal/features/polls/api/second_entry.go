@@ -30,8 +30,8 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	}
 }
 
-// signalSecondEntryTask signals the workflow to open, move or close the task for second entries, to match the waiting sheets.
-// With justEntered it also signals the close if no task is recorded as open, because the record may lag behind.
+// signalSecondEntryTask signals the workflow to open, reassign or close the task for second entries, to match the waiting sheets. It
+// opens or reassigns at most one per secondEntryPause. Outside that pause, justEntered closes even a task not yet recorded as open.
 func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
@@ -82,7 +82,7 @@ type enterer struct {
 // entryStaff is everybody who may enter ballots of a poll today.
 type entryStaff struct {
 	people    []enterer
-	roles     []procedure.Role // that enter paper ballots, by preference: the witness of the count, the organiser, then the others
+	roles     []procedure.Role // the roles that enter paper ballots, by preference: the count's witness, the organiser, the others
 	organiser procedure.Role
 }
 
@@ -111,8 +111,8 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	return staff, nil
 }
 
-// chooseEnterers returns the users to ask for the next entry of a sheet. It takes the first group with an eligible user: the two
-// people of differing entries or of a door ballot, the witness of the count, the unit's other posts, the street.
+// chooseEnterers returns the users to ask for a sheet's next entry: the first of these groups with a user whom the sheet admits, or nil.
+// The order is: the authors of differing entries; a door ballot's two people; the count's witness; the unit's other posts; the street.
 func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	preferences := []func(enterer) bool{
 		func(e enterer) bool {
@@ -154,7 +154,7 @@ func (staff entryStaff) chooseRoles(sheets []ballot.WaitingSheet) []procedure.Ro
 	return slices.DeleteFunc(slices.Clone(staff.roles), func(role procedure.Role) bool { return !asked[role] })
 }
 
-// isTransferred reports whether a task's holder h is a named user, the street as a superior, or a role outside staff.roles.
+// isTransferred reports whether a task with holder h was handed on: to a named user, up to the street, or to a role outside staff.roles.
 func (staff entryStaff) isTransferred(h procedure.Holder) bool {
 	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
 	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)

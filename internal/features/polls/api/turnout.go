@@ -81,8 +81,8 @@ func (h *Handlers) remindToPrintLetters(ctx context.Context, kase record.Case, p
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
-// notifyTurnout sends the organiser one message when turnout is enough. Until then it reports the shortfall, at half time and on
-// each of the last urgentDays. With unprinted, that report adds that no letters with voting codes were printed.
+// notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway
+// through the voting window and on each of the last urgentDays. With unprinted, the report adds that no letters with codes were printed.
 func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {

@@ -61,7 +61,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	return rest.Answer(o), err
 }
 
-// mayVote reports whether a voter may still vote on the web. In a revisable vote any ballot but a paper ballot can be replaced.
+// mayVote reports whether the vote is open and the voter either has no ballot or may revise the newest, cast[0], which must not be paper.
 func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
 		return false

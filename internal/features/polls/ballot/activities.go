@@ -102,7 +102,7 @@ type Window struct {
 // Ending is the input of EndVoting.
 type Ending struct {
 	Number    string `json:"number"`
-	Days      int    `json:"days"` // for the entry of paper ballots
+	Days      int    `json:"days"` // how many days are allowed for entering paper ballots after the close
 	LateEntry bool   `json:"late_entry,omitempty"`
 }
 
@@ -111,7 +111,7 @@ type Finished struct {
 	Why string `json:"why,omitempty"`
 }
 
-// splitRefusal returns the message of a refusal, which people must fix, or else err unchanged.
+// splitRefusal returns the message of err and nil if err is a refusal (a problem that people must fix), and otherwise "" and err.
 func splitRefusal(err error) (why string, other error) {
 	h, other := procedure.AsBlockReason(err)
 	return h.Why, other
@@ -200,7 +200,7 @@ func iterateRollLines(ctx context.Context, r Reader, number string, version int)
 	}
 }
 
-// ReadyPoll returns the unmet precondition of an answer, if any.
+// ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero BlockReason if it is not.
 func (c *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
 	return procedure.AsBlockReason(CheckPrecondition(ctx, c.Store, r.Number, r.Stands, r.Shown))
 }
@@ -259,8 +259,8 @@ func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and signs the
-// ledger. The e.Days for entry count from now, like those of the task 计票. A call before the close fails and is retried.
+// EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and signs the ledger. With
+// e.LateEntry, new entries are allowed for e.Days from now, like the task 计票. A call before the close fails and is retried.
 func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
 	p, err := c.Store.Poll(ctx, e.Number)
 	if err != nil {
@@ -377,7 +377,7 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 	return t, nil
 }
 
-// FinishPoll ends the objection period (询异) and makes the result final, unless an objection to the result is unanswered.
+// FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered objection, is returned in f.Why.
 func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
 	if err = checkObjectionsAnswered(ctx, c.Store, number, "result", "结果"); err == nil {
 		err = c.Store.FinishPoll(ctx, number)
@@ -386,7 +386,7 @@ func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished,
 	return f, err
 }
 
-// VoidPoll voids a poll whose case ended early. A final result is kept, even if the project ends early.
+// VoidPoll voids a poll whose case ended early. It does nothing if the poll's result is final or the poll was never created.
 func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := c.Store.Poll(ctx, number)
 	switch refusal, refused := errors.AsType[*procedure.Error](err); {

@@ -156,7 +156,7 @@ const (
 	Abstain Choice = "abstain" // 弃权
 )
 
-// Valid reports whether the choice is one of the three.
+// Valid reports whether the choice is Yes, No or Abstain.
 func (c Choice) Valid() bool { return c == Yes || c == No || c == Abstain }
 
 // Label returns the choice in Chinese.

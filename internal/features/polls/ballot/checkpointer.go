@@ -72,8 +72,8 @@ func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoin
 	return k.signAndCopy(ctx, number, true)
 }
 
-// signAndCopy returns a poll's newest checkpoint, signing one if the ledger has grown, and saves it in Copies. Unless demanded,
-// it returns the zero Checkpoint for an empty ledger. If signed entries are missing, it suspends the poll and refuses.
+// signAndCopy returns a poll's newest checkpoint, signing one if the ledger has grown, and saves it in Copies. For an empty ledger it
+// returns the zero Checkpoint unless the flag demanded is set. If signed entries are missing, it suspends the poll and refuses.
 func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.loadVerifiedPoll(ctx, number)
 	if err != nil {
@@ -172,8 +172,8 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	return p, nil
 }
 
-// checkpointCovering returns a checkpoint that covers the leaf at index, and signs a new one if needed. It refuses if the last
-// one is younger than minCheckpointAge.
+// checkpointCovering returns the cached checkpoint if that covers the leaf at index. Otherwise it signs a new one, but refuses to do so
+// while the cached checkpoint is younger than minCheckpointAge.
 func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
 	if last := k.cachedLedger(poll).lastCheckpoint(); last != nil {
 		if last.Size > index {

@@ -124,8 +124,8 @@ type exportCheckpoint struct {
 	Note string `json:"note"`
 }
 
-// Export writes the public data for an independent recount as JSON Lines: the header, the masked roll with its fingerprint,
-// the ledger, the checkpoints, and a signature over all preceding lines. It refuses a poll that is not counted.
+// Export writes the public data for an independent recount as JSON Lines: the header, the masked roll (for a sealed vote, the Lists),
+// the ledger, the checkpoints, and a signature over all preceding lines. It refuses an uncounted, unsigned or imported result.
 func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string) error {
 	poll, err := r.Poll(ctx, number)
 	if err != nil {
@@ -248,6 +248,7 @@ func newExporter(w io.Writer) *exporter {
 	return e
 }
 
+// writeLine writes v as a line of JSON. It keeps the first error in e.err, and writes nothing after that.
 func (e *exporter) writeLine(v any) {
 	if e.err == nil {
 		e.err = e.enc.Encode(v)

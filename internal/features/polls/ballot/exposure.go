@@ -46,7 +46,7 @@ func VotersExposure(voters []Voter) *Exposure {
 	return new(ExposureOf(areas))
 }
 
-// Reveals reports whether exact area totals can reveal a choice that the head counts do not. Unknown areas are assumed to.
+// Reveals reports whether exact area totals can reveal choices: the vote counts areas, and the voters' areas differ or are unknown.
 func (p Poll) Reveals() bool {
 	return p.Options.Counting == rules.ByOwner && (p.Exposure == nil || p.Exposure.Areas > 1)
 }

@@ -161,7 +161,7 @@ func (k *Checkpointer) extendsCheckpoint(ctx context.Context, p Poll, c Checkpoi
 	return err == nil && hex.EncodeToString(root[:]) == c.Root, err
 }
 
-// saveCopy writes c to Copies, if set, unless one of kept, the checkpoints that were read from there, covers more leaves.
+// saveCopy writes c to k.Copies. It does nothing if k.Copies is nil, or if a checkpoint in kept (read from k.Copies) covers more leaves.
 func (k *Checkpointer) saveCopy(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil

@@ -101,14 +101,13 @@ func CloseText(number string, t rules.Totals, ballots int64, at time.Time) strin
 	return b.String()
 }
 
-// CloseLists turns the text from CloseText into the closing leaf of a sealed vote, by adding the fingerprint of the published
-// lists.
+// CloseLists converts text from CloseText to the closing leaf of a sealed vote, by appending the fingerprint of the published Lists.
 func CloseLists(text, fingerprint string) string {
 	return leafLists + strings.TrimPrefix(text, leafClose) + "lists " + fingerprint + "\n"
 }
 
-// CloseHeads returns the closing leaf of a vote that withholds areas. The areas are left out rather than hashed, since
-// a hash of so few possible values can be searched. The commitments in the lists fix them.
+// CloseHeads returns the closing leaf of a vote that withholds areas: it has only head counts for each choice. The areas are left out
+// rather than hashed, since a hash of so few possible values can be searched. The commitments in the published Lists bind the areas.
 func CloseHeads(number string, t rules.Totals, ballots int64, at time.Time, fingerprint string) string {
 	return fmt.Sprintf("%s\npoll %s\nat %s\nballots %d\nall %d %d\nyes %d\nno %d\nabstain %d\nsigned %d %d\nlists %s\n",
 		leafHeads, number, at.UTC().Format(leafTime), ballots, t.All.Heads, t.All.Area, t.Yes.Heads, t.No.Heads, t.Abstain.Heads,

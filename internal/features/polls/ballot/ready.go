@@ -10,8 +10,8 @@ import (
 // CodeShown refuses to freeze a roll that has not been on display for its days.
 const CodeShown = "poll.shown"
 
-// CheckPrecondition returns a refusal if the precondition of an answer is not met. Both the API's list of actions and the
-// workflow use it. shown is when the display of the roll began.
+// CheckPrecondition returns a refusal if the poll does not meet on, the precondition of a task's answer. Both the API's list of actions
+// and the workflow use it. shown is when the display of the roll began; OnShownRoll refuses a version that was imported later.
 func CheckPrecondition(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:

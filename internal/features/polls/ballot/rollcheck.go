@@ -187,7 +187,7 @@ func (r rowReader) readAddress() {
 	}
 }
 
-// numbersRoomsByFloor reports whether rooms are numbered anew on each floor: 2 on the third and 2 on the fourth.
+// numbersRoomsByFloor reports whether generated codes need the floor: codes may be missing, and a room number recurs on another floor.
 func (k *checker) numbersRoomsByFloor() bool {
 	floors := map[identity.Place]string{}
 	again := func(p identity.Place) bool {
@@ -231,8 +231,8 @@ func (k *checker) generateCode(l Line) string {
 	return home
 }
 
-// readDelivered reports whether a home was handed over to its buyer; without information, a sold home was. It rejects the row for
-// an unusable date. If the row is ambiguous it asks the user, and writes the answer into the row.
+// readDelivered reports whether a home was handed over to its buyer; a sold home without any information counts as handed over. It rejects
+// the row for an unusable date. If the row is ambiguous it asks the user, and writes the answer into the row.
 func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.fieldText(fieldDelivered), r.fieldText(fieldHandover)

@@ -205,7 +205,7 @@ var (
 	landUse = regexp.MustCompile(`^[^/]+地/`)
 )
 
-// normalizeUse converts a typed use of a property to 住宅, 非住宅 or 车位, ignoring a preceding land use.
+// normalizeUse maps a synonym in the column 用途 to 住宅, 非住宅 or 车位. It ignores a prefix that names the land's use, such as 城镇住宅用地/.
 func normalizeUse(text string) string {
 	if strings.Contains(text, "/") {
 		text = landUse.ReplaceAllString(text, "")

@@ -81,7 +81,7 @@ func (k *checker) rejectDuplicateHomes() {
 	}
 }
 
-// rejectDuplicateResidents rejects residents who are listed twice, and so would vote twice.
+// rejectDuplicateResidents rejects the later rows of a resident who is listed twice. It skips residents without an identity number.
 func (k *checker) rejectDuplicateResidents() {
 	people := firstSeen{}
 	for i, d := range k.drafts {
@@ -94,8 +94,8 @@ func (k *checker) rejectDuplicateResidents() {
 	}
 }
 
-// checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条).
-// If only some lines have a key, it rejects the smaller group. It skips the units for which the developer votes.
+// checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条). If only
+// some lines have a key, it rejects those with or those without, whichever are fewer. It skips the units for which the developer votes.
 func (k *checker) checkBuyerKeys() {
 	keyed, keyless, first := 0, 0, -1
 	for i, d := range k.drafts {

@@ -44,8 +44,8 @@ type Occasion struct {
 	Add bool
 }
 
-// ReadRoll reads a roll from a file. name is the file's name, of which only the extension is used. It returns an error only where the file
-// cannot be read as a roll at all.
+// ReadRoll parses and validates a roll file; of its name only the extension is used. With o.Add or a file of corrections, the report
+// includes o.Current. Bad rows are listed in the report; an error means that the file cannot be read as a roll at all.
 func ReadRoll(name string, content []byte, o Occasion, limits Limits) (Report, error) {
 	l, err := newLayout(o.Counting, limits)
 	if err != nil {

@@ -95,7 +95,7 @@ func (r rowReader) readAges() {
 	}
 }
 
-// checkOwnership rejects the row unless its owners fit the column 持有方式, its voter is an owner and its buyer is identifiable.
+// checkOwnership rejects a row whose owners contradict 持有方式, whose joint owners name an outsider to vote, or whose buyer is unidentifiable.
 func (r rowReader) checkOwnership() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {

@@ -20,8 +20,8 @@ type rollPerson struct {
 	hasVariants bool   // name and id are written in several ways
 }
 
-// identifyPeople decides which owners are the same person, asking the user in doubt, and sets Owner.Person where name and masked
-// id would not tell. It rejects the rows whose numbers findFilledDownNumbers finds.
+// identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person wherever name and
+// masked id do not identify the person. It rejects the rows whose identity number is shared by implausibly many names.
 func (k *checker) identifyPeople() {
 	type place struct{ draft, owner int }
 	var mentions []identity.Mention
@@ -147,8 +147,8 @@ func ownerLineKey(code string, o Owner) string {
 	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
 }
 
-// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. A later file with masked
-// numbers takes them over.
+// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. When a later file has only masked
+// numbers, its owners inherit these digests.
 func collectNumberDigests(lines []Line) map[string]string {
 	before := map[string]string{}
 	for _, l := range lines {
@@ -161,8 +161,8 @@ func collectNumberDigests(lines []Line) map[string]string {
 	return before
 }
 
-// newMention converts o, owner i of d, for identity.Compare; before is from collectNumberDigests. For a unit that the developer
-// votes for, it leaves the identity number out.
+// newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from collectNumberDigests. For a unit
+// that the developer votes for, newMention leaves the identity number out.
 func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
 	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
@@ -210,8 +210,8 @@ func (k *checker) askSamePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	return answer == answerYes
 }
 
-// checkAges rejects minors. The voting days follow from the notices and are not known yet, so ages are computed at the day of the
-// import, and the user is asked about anybody who turns 18 within a year.
+// checkAges rejects the rows of minors. The voting days are not known yet, so ages are computed at the day of the import, and the user
+// is asked about anybody who turns 18 within a year.
 func (k *checker) checkAges() {
 	for _, d := range k.drafts {
 		if age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); young {
@@ -220,8 +220,8 @@ func (k *checker) checkAges() {
 	}
 }
 
-// isMinor reports whether an owner is under 18, and the age. If the owner may be 18 when voting begins, it asks the user, with yes
-// and no as the labels of the answers.
+// isMinor reports whether the owner at that index of d is known to be under 18, and if so the age. For an owner who turns 18 within a
+// year, it asks the user whether that happens before voting begins; yes and no are the labels of the answers.
 func (k *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
 	if k.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(k.Day) {
 		return 0, false

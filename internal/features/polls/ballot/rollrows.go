@@ -61,7 +61,8 @@ func (k *checker) homeKey(row *table.Row) string {
 	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
 }
 
-// isCoOwnerRow reports whether row names co-owners of the same home's row before. If all names differ, it asks; the default is yes.
+// isCoOwnerRow reports whether row names co-owners of the home in the earlier row before. It is false if the rows share a name or one
+// has none. Otherwise it asks the user, and assumes yes until there is an answer.
 func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
 	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
 	named := func(n string) bool {
@@ -79,8 +80,8 @@ func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
 	return answer != answerNo
 }
 
-// splitParking moves a parking space that is listed in a home's row to a row of its own. One without an area has no title of its
-// own and is left out.
+// splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an area, which has no
+// title deed of its own. It adds notes on both to the report.
 func (k *checker) splitParking() {
 	space, size := k.at[fieldSpace], k.at[fieldSpaceArea]
 	if !k.Has[space] && !k.Has[size] {

@@ -56,8 +56,7 @@ func (d deriver) pseudonym(number, voter string) string {
 	return hex.EncodeToString(d.Derive("pseudonym", number, voter)[:10])
 }
 
-// Code returns the personal code of a voter in one poll: 80 bits as 16 characters in groups of four, as it is
-// printed.
+// Code returns the voting code of a voter in one poll as it is printed: 80 bits as 16 characters in groups of four.
 func (s Secret) Code(number, voter string) string { return s.deriver().code(number, voter) }
 
 // code returns a voter's voting code: see Secret.Code.
@@ -69,7 +68,7 @@ func (d deriver) code(number, voter string) string {
 // Digest is the stored hash of a personal code.
 type Digest [sha256.Size]byte
 
-// Codes yields the voter number and the digest of the voting code for each of the first voters positions on the roll. A code
+// Codes yields the voter number and the digest of the voting code for every position on a roll; voters is the number of positions. A code
 // depends only on the position, not on who the voter is.
 func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
@@ -82,8 +81,8 @@ func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	}
 }
 
-// CodeHash returns the digest of a normalized code. It ignores case, spaces, dashes and the full-width forms of a
-// Chinese keyboard, and reads O as 0 and I or L as 1.
+// CodeHash normalizes a voting code and returns its digest. It ignores case, spaces, dashes and the full-width forms of a Chinese
+// keyboard, and reads O as 0 and I or L as 1.
 func CodeHash(code string) Digest {
 	text := append(make([]byte, 0, 64), "gongzhi code 1\n"...)
 	for _, r := range code {
@@ -113,8 +112,7 @@ func normalizeCodeRune(r rune) rune {
 	return r
 }
 
-// People returns the key for the digests of the people on a poll's roll. Each poll has its own, so rolls cannot be
-// linked.
+// People returns the key for the digests in Owner.Person. Each poll has its own key, so that rolls cannot be linked.
 func (s Secret) People(number string) identity.Key {
 	return identity.Key(seal.Key(s).RollFingerprintKey(number))
 }

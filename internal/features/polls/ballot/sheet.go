@@ -92,7 +92,7 @@ func (s Sheet) WasEntered() bool {
 	return s.First != nil || slices.ContainsFunc(s.Former, func(f FormerSheet) bool { return len(f.Entries) > 0 })
 }
 
-// History returns a FormerSheet for each time that the sheet was set aside, including the present one, oldest first.
+// History returns a FormerSheet, without choices or proxies, for each time that the sheet was set aside, including now, oldest first.
 func (s Sheet) History() []FormerSheet {
 	if s.Aside == nil {
 		return s.Former

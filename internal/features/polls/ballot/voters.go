@@ -82,7 +82,8 @@ func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOption
 	return roll, kept.lines(), err
 }
 
-// iterateVoters yields a voter for each head as soon as all its lines are read. lines must be in the same order as for groupLinesIntoHeads.
+// iterateVoters yields a voter for each entry of roll once all its lines are read, so not always in the order of voter numbers.
+// lines and roll must be the results of groupLinesIntoHeads.
 func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()
@@ -227,8 +228,7 @@ func maskCode(code string) string {
 	return code[:len(code)-len(string(last))] + string(last[:keep]) + "**"
 }
 
-// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer, which is a
-// company.
+// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer, which is a company.
 func maskNames(v Voter) string {
 	if v.Developer {
 		return DeveloperName

@@ -57,7 +57,7 @@ type sending struct {
 	checkpoint Checkpoint
 }
 
-// SendDue sends every witness the checkpoints that are due. It returns the errors of the store; failed deliveries are stored.
+// SendDue sends every witness the checkpoints that are due. A failed delivery is stored for a retry; only store errors are returned.
 func (c Courier) SendDue(ctx context.Context) error {
 	return forEachPoll(ctx, c.Store.WitnessedPolls, c.sendPoll)
 }
@@ -79,7 +79,7 @@ func (c Courier) sendPoll(ctx context.Context, number string) error {
 	return err
 }
 
-// claimDueSendings leases, until the given time, and returns the deliveries of a poll's last checkpoint that are due at now.
+// claimDueSendings returns the deliveries of a poll's last checkpoint that are due at now, and takes a lease on each that ends at until.
 func (c Courier) claimDueSendings(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {

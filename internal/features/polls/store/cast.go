@@ -71,8 +71,7 @@ type pollBallots struct {
 	sums         map[string]*sumRow // by building: what is added
 }
 
-// cast validates one ballot, queues its changes for save and returns its receipt. For a repeated request it returns the earlier
-// receipt.
+// cast validates one ballot, queues its changes for save and returns its receipt. A repeated request gets the earlier receipt.
 func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	p, ok := b.polls[c.Number]
 	if !ok {
@@ -107,7 +106,8 @@ func (r leafRow) replayReceipt(people rolls.Roll, c ballot.Cast) (ballot.Receipt
 	return r.receipt()
 }
 
-// checkBallot returns the ballot's voter, or a refusal. untimely is the result of the caller's check of the voting window.
+// checkBallot checks a ballot's fields, voter, right to replace an earlier ballot and proxy, and returns the voter or a refusal.
+// untimely is the caller's refusal of a ballot outside the voting window, or nil; it is returned if the fields are valid.
 func (p *pollBallots) checkBallot(c ballot.Cast, untimely error) (*voterRow, error) {
 	if err := validateCast(c); err != nil {
 		return nil, err
@@ -179,7 +179,7 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投", v.No, counts.Label())
 }
 
-// checkProxy refuses a proxy who is the voter, has an unknown voter number, or would exceed Terms.Proxies (domain: 潍坊, three).
+// checkProxy refuses a proxy who is the voter, has an unknown voter number, or would represent over Terms.Proxies voters (domain: 潍坊, 3).
 func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	agent := ballot.AgentKey(c.Proxy)
 	switch {

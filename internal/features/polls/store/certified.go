@@ -23,9 +23,9 @@ func sameResult(a, b ballot.Certified) bool {
 	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
 }
 
-// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people have entered
-// the same; a third may settle a disagreement. Until then the first person may correct it. An entry that differs is stored and
-// refused. The audit log keeps each entry.
+// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people have entered the
+// same; a third person may settle a disagreement. Until then the first person may correct the entry. A differing entry by another person
+// is stored, yet a refusal is returned. A confirmed result cannot be changed. The audit log keeps each entry.
 func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
 	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
 		return err

@@ -61,7 +61,7 @@ func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.T
 	return closed, err
 }
 
-// closePoll closes the ledger of a locked poll, unless it is closed. It refuses before the close and while a paper ballot waits.
+// closePoll closes a locked poll's ledger unless it is closed. It refuses while a paper ballot waits, and whenever closingTime refuses.
 func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) error {
 	if p.isLedgerClosed() {
 		return nil
@@ -85,7 +85,7 @@ func (r pollRow) isLedgerClosed() bool {
 	return state == ballot.Closed && !r.Entering || state == ballot.Counted || state == ballot.Final
 }
 
-// closingTime returns the present moment, or a refusal if the poll cannot close now.
+// closingTime returns the current case time, never before the last leaf. It refuses a void or suspended poll, and one before its close.
 func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) (time.Time, error) {
 	switch {
 	case p.State == string(ballot.Preparing):
@@ -106,7 +106,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
-// closeLedger sets aside all unfinished sheets of voters with a ballot, counts the ballots, appends the closing leaf and closes p.
+// closeLedger sets aside the unfinished sheets of voters who already have a ballot, appends the closing leaf and sets p's state to Closed.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err

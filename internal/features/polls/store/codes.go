@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// storeCodes writes the digest of each voter's personal code. It sorts them first, so that index pages are filled in order.
+// storeCodes writes the digests of the voting codes, sorted so that index pages fill in order. It refuses unless there are v.Voters codes.
 func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
 	type code struct {
 		hash ballot.Digest

@@ -38,8 +38,8 @@ func (r gapRow) gap() (ballot.Gap, error) {
 	return g, nil
 }
 
-// HoldPoll suspends voting until an administrator has decided about a gap in the ledger. It reports whether the poll is held: the gap may have
-// been decided already.
+// HoldPoll records a gap in the ledger, suspends voting until an administrator has decided about it, and returns true. For a gap that
+// is recorded already it changes nothing, and returns whether that gap is still undecided.
 func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (bool, error) {
 	held := false
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -56,7 +56,7 @@ func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (boo
 	return held, err
 }
 
-// ResumePoll resumes voting without the missing entries. The reason is public.
+// ResumePoll resumes a suspended poll without the missing entries, and records the decision. The reason is required, and is published.
 func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by procedure.Actor, at time.Time) error {
 	reason = strings.TrimSpace(reason)
 	if err := db.CheckText(reason); err != nil {

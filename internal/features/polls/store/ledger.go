@@ -97,7 +97,7 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 	return b, nil
 }
 
-// loadVoters loads the voters and proxies that the ballots name.
+// loadVoters loads the ballots' voters and proxies into p.voters, and also fills p.onSignedList and p.agents for them.
 func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 	var numbers, agents []string
 	for _, c := range casts {
@@ -130,7 +130,7 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 	return p.loadRepresented(tx, agents)
 }
 
-// loadAcceptedRequests puts the casts' requests that the ledger has into p.accepted. hopeful skips voters without a ballot.
+// loadAcceptedRequests puts into p.accepted the leaves with the casts' idempotency keys. With hopeful it skips voters without a ballot.
 func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
 	var requests []string
 	for _, c := range casts {
@@ -152,7 +152,7 @@ func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hop
 	return nil
 }
 
-// loadRepresented loads the voters whom the given proxies already represent. Spellings vary, so it compares all those of the poll.
+// loadRepresented adds to p.agents the voters whom the given proxies represent. As spellings vary, it decrypts every proxy of the poll.
 func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	var spellings []string
 	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).Distinct().Pluck("proxy", &spellings).Error

@@ -34,8 +34,8 @@ func (r letterRow) toLetterRun() (ballot.LetterRun, error) {
 	}, nil
 }
 
-// AddLetters logs the export of one page of letters with voting codes; after is the voter number that precedes the page. A page
-// that continues the latest run, with the same user and filter, joins it. It refuses before the roll is frozen and after voting.
+// AddLetters logs that one page of letters with voting codes was exported; after is the voter number before the page. A page that
+// continues the latest export run, with the same user and filter, extends that run. It refuses before the roll is frozen and after voting.
 func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error {
 	if err := db.CheckText(l.By, l.Name, l.Building, l.First, l.Last, after); err != nil {
 		return err
@@ -65,7 +65,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 	})
 }
 
-// LetterRuns lists the runs of letters, newest first.
+// LetterRuns lists the logged exports of a poll's letters with voting codes, newest first.
 func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error) {
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.toLetterRun)
 }

@@ -30,8 +30,8 @@ const (
 	aboutResult = "result"
 )
 
-// AddObjection stores an objection: to the roll until it is frozen, or to the provisional result until it is final. One without an id gets the
-// poll's next number.
+// AddObjection stores and returns an objection to a roll that is not frozen, or to a result that is not final. An empty o.ID becomes
+// the next serial number. For a known o.ID it returns the stored objection, or refuses if the contents differ.
 func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
 	o = ballot.Objection{ID: o.ID, About: o.About, Who: o.Who, Line: o.Line, Text: o.Text, At: db.Clean(o.At)} // without an answer
 	if err := db.CheckText(o.ID, o.Who, o.Line, o.Text); err != nil {

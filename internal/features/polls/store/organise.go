@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// ChooseDays stores the voting days for the notice. It is idempotent, and refused once the poll is announced.
+// ChooseDays stores the voting days that the notice will name, and audits the change. It refuses other days once the poll is announced.
 func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error {
 	text, err := db.Encode(days)
 	if err != nil {

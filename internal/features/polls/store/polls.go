@@ -128,7 +128,7 @@ func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.
 	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
 }
 
-// changePollInScript locks a poll, runs f with a db.Script, and saves what f changed of the poll's row.
+// changePollInScript is changePoll for an f that needs the transaction's db.Script, not only its gorm handle.
 func (w *Writer) changePollInScript(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
 	return w.db.Script(ctx, func(c *db.Script) error {
 		tx := c.TX
@@ -229,8 +229,8 @@ func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	})
 }
 
-// SaveResult stores the result and marks the poll as counted. It is idempotent, and refuses a different second result. Unless the
-// result is certified, it also refuses while the ledger is open, or if r was counted from another roll or ledger size.
+// SaveResult stores the result and marks the poll as counted. It is idempotent, and refuses a different second result, or while ballots
+// are taken. A result that no official platform has certified also needs a closed poll, and must match its roll version and ledger size.
 func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result) error {
 	r.At = db.Clean(r.At)
 	body, err := db.Encode(r)
@@ -273,7 +273,7 @@ func (r pollRow) notBeforeLastLeaf(at time.Time) time.Time {
 	return at
 }
 
-// checkVotingWindow refuses unless the poll is open, is not held, and Opens <= at < Closes.
+// checkVotingWindow refuses unless the poll is open, voting is not suspended (r.Held), and r.Opens <= at < r.Closes.
 func (r pollRow) checkVotingWindow(at time.Time) error {
 	switch ballot.PollState(r.State) {
 	case ballot.Preparing:
@@ -296,8 +296,8 @@ func (r pollRow) acceptsPaperBallots() bool {
 	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
 }
 
-// checkEntryWindow refuses the entry of a paper ballot outside the voting window and the days for late entry. A ballot that was
-// entered before (begun) can be completed until the count.
+// checkEntryWindow refuses the entry of a paper ballot while voting is suspended, or if at is in neither the voting window nor the days
+// for late entry. begun means that the ballot already has an entry; it may then be completed after those days, until the count.
 func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
 	case r.isLedgerClosed():

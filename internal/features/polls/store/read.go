@@ -55,7 +55,7 @@ func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals,
 	return countBallots(r.db.Read(ctx), number, p.Options.Counting)
 }
 
-// Channels counts the ballots that count, by channel.
+// Channels returns the number of a poll's current ballots (each voter's last) by the way they were cast: web, paper or door.
 func (r *Reader) Channels(ctx context.Context, number string) (map[ballot.Channel]int64, error) {
 	row, err := r.loadPollRow(ctx, number)
 	if err != nil {

@@ -129,8 +129,8 @@ func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, erro
 	return row, db.ErrorOf(result, "read the roll")
 }
 
-// FreezeRoll stores the voters and code digests of the roll's version of, and marks the roll as frozen. It refuses unless that
-// version is the newest and all objections to it are answered. Freezing a frozen roll changes nothing.
+// FreezeRoll stores the voters and the digests of their voting codes, and marks the roll as frozen; a frozen roll stays as it is. The
+// parameter "of" is the roll version that they come from. It refuses unless that is the newest and all roll objections are answered.
 func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error {
 		tx := c.TX

@@ -39,9 +39,9 @@ type sheetDoc struct {
 	Readings map[string]ballot.Entry `json:"readings"` // all entries ever made, by request
 }
 
-// EnterSheet stores one person's entry of a signed paper ballot, handed in or collected at the door. When a second person enters the same, the
-// ballot is accepted in that transaction; when they differ, it is blocked until two people have entered it again. At the door c.Second names
-// the witness, who must be one of the two.
+// EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry agrees, it accepts
+// the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must enter the ballot again. For a door
+// ballot c.Second names the witness, who must be one of the two. clock converts the database's time to case time.
 func (w *Writer) EnterSheet(
 	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {
@@ -106,8 +106,8 @@ func (w *Writer) EnterSheet(
 	return doc.Sheet, receipt, nil
 }
 
-// replaceWitness sets another witness on a waiting door ballot, if user made its first entry, and restarts the double entry.
-// Earlier entries are kept.
+// replaceWitness changes the witness of a waiting door ballot and restarts its double entry, keeping the earlier entries. It does
+// nothing if witness is empty or unchanged, or if user did not make the ballot's first entry.
 func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
 	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.oldestEntry().By != user {
@@ -141,8 +141,8 @@ func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error)
 	return known, nil
 }
 
-// applyEntry validates the first or second entry of a sheet and adds it to doc. If both agree, it accepts the ballot and returns
-// the receipt.
+// applyEntry validates c as the first or second entry of a paper ballot, and adds it to doc. If c is the second entry and agrees
+// with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
 func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
 	if c.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
@@ -248,8 +248,8 @@ func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	return &receipt, err
 }
 
-// Sheets lists the paper ballots in a state, or all for "", of the voters whose numbers follow after, in order.
-// ballot.SheetAside also selects those that were set aside and then entered again.
+// Sheets lists, by voter number, up to limit paper ballots in a state ("": any), starting behind the voter number after. SheetAside
+// also selects ballots that were entered again after being set aside; SheetLate selects those accepted after voting closed.
 func (r *Reader) Sheets(
 	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
 ) ([]ballot.Sheet, error) {

@@ -38,7 +38,7 @@ type Writer struct {
 	now   func() time.Time // engine time
 }
 
-// NewReader returns the read-only half on the core's connections.
+// NewReader returns a Reader of polls that shares the database connections of the core store's reader r.
 func NewReader(r *core.Reader) *Reader {
 	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), lookups: newCodeLookups(r.ReadDB())}
 }

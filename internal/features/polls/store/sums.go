@@ -78,7 +78,7 @@ const (
 	moveSumsEnd = ") v WHERE poll_sums.poll = ? AND poll_sums.building = v.column1"
 )
 
-// deltaValues returns the sums as parameters, in the order of moveSums.
+// deltaValues returns r's yes, no, abstain and signed sums as the SQL parameters that the statement moveSums adds to the stored sums.
 func (r *sumRow) deltaValues() []any {
 	var values []any
 	for _, s := range []sum{r.Yes, r.No, r.Abstain, r.Signed} {

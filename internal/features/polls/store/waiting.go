@@ -46,7 +46,7 @@ func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheet
 	})
 }
 
-// loadReplacingSheets returns the unfinished sheets that will replace their voter's ballot, because they have a signature list.
+// loadReplacingSheets returns the unfinished sheets of voters who already have a ballot, if a signature list lets the sheet replace it.
 func loadReplacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	return slices.DeleteFunc(docs, func(doc sheetDoc) bool { return doc.Signed == "" }), err
@@ -90,8 +90,8 @@ func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([
 	})
 }
 
-// SetAside records that a voter's paper ballot does not count, whether or not anybody has entered it. A repeated call keeps the first
-// reason.
+// SetAside records and audits that a voter's paper ballot, entered or not, does not count. A repeated call keeps the first reason.
+// It refuses a ballot that is already counted, and a poll that takes no paper ballots. clock converts the database's time to case time.
 func (w *Writer) SetAside(
 	ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
 ) (ballot.Sheet, error) {
@@ -134,7 +134,7 @@ func (w *Writer) SetAside(
 	return doc.Sheet, err
 }
 
-// setAsideOvertaken excludes from the count the unfinished sheets of voters with a ballot. None of them may be due to replace it.
+// setAsideOvertaken sets aside all unfinished sheets of voters who have a ballot. The caller must ensure that none is to replace a ballot.
 func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Time) error {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	if err != nil || len(docs) == 0 {

@@ -16,8 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// addArchiveFiles adds offers, letters, remedies and the contract's ledger to the archive of a case. A file that names or quotes a
-// bidder has a Label, so that a redacted export leaves it out.
+// addArchiveFiles adds to a case's archive its offers, committee history, letters, notice placements, remedies, contracts and links to
+// related archives. A file that names or quotes a bidder has a Label, so that a redacted export leaves it out.
 func (s *Service) addArchiveFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.archiveParentLink, s.archiveOffers, s.archiveCommittee, s.archiveLetters, s.archivePlacements, s.archiveRemedies,
 		s.archiveContracts, s.archiveProjectLinks} {
@@ -94,7 +94,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 	return nil
 }
 
-// archiveUnopenedOffers lists the offers of a round that has ended without an opening, by time and fingerprint only.
+// archiveUnopenedOffers adds the time and fingerprint of each offer of a round that ended unopened to the archive section named part.
 func (s *Service) archiveUnopenedOffers(ctx context.Context, c record.Case, round int, part string, list *cases.Archive) error {
 	v, err := s.loadVisibleOffers(ctx, c.Number, round)
 	if err != nil || v.last.No == 0 {
@@ -162,7 +162,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 	return nil
 }
 
-// linkedCases returns the children of a case and the other cases filed from its letters (each 质疑 not admitted), if visible.
+// linkedCases returns the visible children of c, and the visible cases of its letters that are no children (a 质疑 that was not admitted).
 func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.Case, err error) {
 	scope := access.From(ctx).Scope
 	family, err := s.Cases.Reader.Family(ctx, scope, c.Number)

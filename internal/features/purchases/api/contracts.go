@@ -121,7 +121,7 @@ type ContractRights struct {
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// canSeeAnyUnit reports whether the user's scope covers one of the codes. Grants that are limited to some procedures do not count.
+// canSeeAnyUnit reports whether the user's scope covers one of the unit codes. Permissions for only some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	return slices.ContainsFunc(codes, func(code string) bool {
 		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
@@ -130,8 +130,8 @@ func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[s
 	})
 }
 
-// visibleContracts returns the contracts whose buyer or communities the user sees. A unit limits them to that unit and those
-// below it.
+// visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the buyer or one
+// of the communities must also be that unit or lie below it.
 func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
@@ -288,7 +288,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	return v
 }
 
-// addLineActions marks the lines that the session can reverse or review, and recomputes Demands on those that await review.
+// addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see recheckReview) if pending.
 func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) error {
 	for i := range v.Lines {
 		line := &v.Lines[i]

@@ -23,13 +23,13 @@ func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (reco
 	return kase, err
 }
 
-// isArchived reports whether a book is closed with its case. A book with an open obligation stays open until that is met.
+// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled.
 func isArchived(b *contracts.Book, kase record.Case) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
-// checkEntryAgainstCase refuses an entry that would contradict the contract's case. It sets e.Corrects if the case must
-// record the entry as a correction.
+// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
+// e.Corrects if the case must record the entry as a correction. An entry that the book already has passes unchecked.
 func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
 	kase, err := s.loadContractCase(ctx, b)
@@ -76,7 +76,7 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	return err
 }
 
-// checkVoid refuses to void a book if its case has recorded its acceptance, termination or settlement, or still lacks a correction.
+// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a correction.
 func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// paymentDeadline returns the last day to pay, or to repay, what the acceptance or settlement e makes due. It uses the contract's
-// period, unless the case has a payment stage, as a grant's project does: then it uses that stage's open task or period.
+// paymentDeadline returns the last day to pay or repay what the acceptance or settlement e makes due, by the contract's payment period.
+// If the case has a payment stage, as a grant's project does, it uses the due day of that stage's open task, or else the stage's period.
 func (s *Service) paymentDeadline(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
 	var day calendar.Date
 	due := purchasing.AfterAcceptance

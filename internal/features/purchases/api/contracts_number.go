@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// completeForm checks a task's form before it is submitted. At the signing it blocks a contract number that is taken; at the
-// evaluation it adds the stored marks and the signs of collusion.
+// completeForm returns a task's form as it will be submitted, with findings. At the signing it returns a blocking finding if the
+// contract number is taken. At the evaluation it adds the stored marks and the signs of collusion to the form.
 func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
 	const field = "contract_no"
 	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {

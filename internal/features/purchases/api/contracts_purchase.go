@@ -77,8 +77,7 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 	return &cases.CaseContract{}, nil
 }
 
-// communityFeedback returns what the communities have answered in the purchase of a contract, or nil unless the user is its
-// buyer.
+// communityFeedback returns the communities' comments, from the contract's case, on the work being accepted. Only the buyer gets any.
 func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
 	if !h.may.Buy {
 		return nil, nil
@@ -91,8 +90,8 @@ func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]s
 	return heard(ctx, h.book.Case)
 }
 
-// ledgerBlockers blocks a task's forward answers until the contract's ledger has the entry that its stage needs, so that
-// nothing is entered twice.
+// ledgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from the contract's book.
+// Blocker.Why is set while the book lacks the entry that the stage needs; with a nil Why the answer is not blocked.
 func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	settles := s.Hooks[p.Kind].Settles
 	if settles == nil {
@@ -128,7 +127,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string) error
 	return err
 }
 
-// linkToContractBook returns a link to the book of a case's contract, with label as its text if set, or else to its registration.
+// linkToContractBook returns a link to a case's contract, with label, if set, as its text. If none is registered, it links to registration.
 func (s *Service) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.findContractID(ctx, number)
 	if id == "" {

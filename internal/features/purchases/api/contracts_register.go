@@ -15,9 +15,9 @@ import (
 	"gongzhi/rules"
 )
 
-// checkTermsAgainstCase refuses a contract that differs from the award of its purchase, or that the purchase has not signed yet:
-// signing waits for the end of the period for a 质疑. It completes the entry with the case's values, its warnings and what a second
-// person must review. id is that of the contract if the request was sent before.
+// checkTermsAgainstCase refuses the new contract e.Agreed if it differs from its purchase's award, if the purchase has not signed it
+// (signing waits for the end of the 质疑 period), or if the purchase has a contract other than id, the new one's id. It sets the case's
+// values and the warnings in e, and marks e for review if the contract has an advance payment that the case did not agree.
 func (s *Service) checkTermsAgainstCase(ctx context.Context, id string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
@@ -96,8 +96,8 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	return err
 }
 
-// otherPurchases returns the purchases from cases that the hooks find for who, plus those in the contract ledgers of unit and of
-// the units merged into it, except for the contract id.
+// otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and those in the
+// contract books of unit and of the units merged into it. It leaves out the contract with the given id.
 func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, hooks := range s.Hooks {
@@ -124,8 +124,8 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 	return earlier, nil
 }
 
-// warnOfProviderCode adds a warning to e if a supplier with another name and a mandate has registered the provider's credit
-// code. It considers only suppliers with whom the buyer deals: otherwise the warning would reveal who has registered to bid.
+// warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another name and an
+// unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has registered to bid.
 func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
@@ -146,8 +146,8 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	return nil
 }
 
-// checkContractInForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
-// contract of a purchase.
+// checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the contract in its case.
+// If the case has not cancelled the contract, it refuses a termination on the ground contracts.Annulled.
 func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
 	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
 		return nil
@@ -166,8 +166,7 @@ func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e
 	return nil
 }
 
-// checkSettlement refuses to settle a grant whose project is not over. If all its work is accepted, it adds a warning to e
-// instead.
+// checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only adds a warning to e.
 func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
 	if !b.Unsettled() {
 		return nil

@@ -18,7 +18,7 @@ import (
 // budgetReviewerRoles are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
 var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.StreetOffice}
 
-// requireSecondPerson refuses an approval from an account that the proposer controls. The book refuses the proposer's own.
+// requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself refuses self-approval.
 func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
@@ -97,7 +97,7 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	return demands, err
 }
 
-// hasIndependentHead reports whether the buyer has a head who did not write the entry seq.
+// hasIndependentHead reports whether the buying street has a head today, and the author of entry seq is not one of its heads.
 func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {

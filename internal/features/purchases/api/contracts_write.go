@@ -83,7 +83,7 @@ func requestKey(ctx context.Context) string {
 	return idempotency.Digest(call.User, call.Key)
 }
 
-// appendEntry appends e, with request key, actor and time, to book id, and returns the book. The terms in of select the limits.
+// appendEntry stamps e with request key, actor and time, appends it to book id, and returns the book. of.Unit and of.Case pick the limits.
 func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
 	if err != nil {
@@ -104,15 +104,15 @@ func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, unit
 	return ""
 }
 
-// registerContract creates the book of a contract.
+// registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns the contract's page.
 func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
 		return s.attemptRegistration(ctx, in)
 	})
 }
 
-// attemptRegistration checks the buyer's right and the terms, claims the buyer's purchases, creates the book and notifies
-// its reviewers. It is one attempt of registerContract.
+// attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book and notifies any
+// reviewers. It calls purchasing.ClaimPurchases, so that concurrent purchases of the buyer are checked one after another.
 func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -184,7 +184,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
-// writeContract adds an entry to a contract's book. It claims the buyer's purchases, so that concurrent writes are ordered.
+// writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the buyer's purchases.
 func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {

@@ -66,7 +66,7 @@ func New(d Deps) *Service {
 
 const moduleName = "purchases"
 
-// Module returns what the service adds to the program.
+// Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its hooks into cases.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: moduleName, Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
 		Pages: []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},

@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// documentSource returns what the documents of purchases are read from.
+// documentSource returns the papers.Source that supplies the data for the documents of purchases.
 func (s *Service) documentSource() papers.Source {
 	return papers.Source{Hooks: s.Hooks, Contracts: s.Contracts,
 		Page: func(number string) string { return s.printedOrigin() + tenderPath(number) },

@@ -108,7 +108,7 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	return done.form, done.findings, err
 }
 
-// loadTypedReport returns the current evaluation of a visible case, and form as the user's unsent report for its evaluation task.
+// loadTypedReport returns a visible case's current evaluation, and form as a draft for its task. It refuses unless the user holds the task.
 func (s *Service) loadTypedReport(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -122,8 +122,8 @@ func (s *Service) loadTypedReport(ctx context.Context, number string, form json.
 	return m, typed, err
 }
 
-// completeDraft completes a typed report for the drafts of its documents. Any other form, and the form of a user who does not hold the
-// report's task, is returned unchanged.
+// completeDraft adds the stored marks and the signs of collusion to an unsent evaluation report, so that documents can be drafted from it.
+// It returns form unchanged if stage is not the evaluation, if the user does not hold its task, or if the form is refused.
 func (s *Service) completeDraft(ctx context.Context, number, stage string, form json.RawMessage) (json.RawMessage, error) {
 	m, typed, err := s.loadTypedReport(ctx, number, form)
 	done := completedReport{form: form}
@@ -189,8 +189,8 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 // noSitting is the round of a stage that is not open: no link is valid.
 const noSitting = -1
 
-// evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It ignores added
-// tasks, and returns the zero value if there is none.
+// evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It ignores the tasks
+// of added signers, and returns the zero value if there is none.
 func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// meetingOffers returns the opened offers that a meeting evaluates. An extended call includes the offers of its earlier rounds; only
-// the last offer of each organisation counts.
+// meetingOffers returns the opened offers that the evaluation m judges: those of a purchase's last round, or of all rounds of a call
+// for projects. It keeps only the last offer of each organisation.
 func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOffer, err error) {
 	for i, r := range m.tender.Rounds {
 		if !r.Opened || m.tender.Call == nil && i+1 < m.Round {
@@ -104,8 +104,8 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 	return template, err
 }
 
-// examineFile returns the digest and authors of a file, cached by key. If the file cannot be read it returns known, so that the report
-// can still be sent.
+// examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the caller already
+// knows of the file; if read fails, the error is logged and known is returned, so that the report can still be sent.
 func (s *Service) examineFile(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
 	if f, cached := s.examined.get(key, 0); cached {
 		f.Name = known.Name

@@ -96,8 +96,8 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	expertTemplate.Send(g, s.Logger, status, page)
 }
 
-// admitExpert loads the committee member id with the evaluation and its task. It returns errLink unless the credential check
-// proves accepts the member, the link is valid and its evaluation is still open.
+// admitExpert loads the committee member with that id, the evaluation and its task. The callback "proves" checks the visitor's
+// credential. It returns errLink if that check fails, the member's link is no longer valid, or the evaluation is over.
 func (s *Service) admitExpert(ctx context.Context, id string, proves func(*committee.Member) bool) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
 		return v, err
@@ -131,8 +131,8 @@ func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 	return func(m *committee.Member) bool { return m.UsedBy(browserCookie(g)) }
 }
 
-// openExpertLink checks the secret of a link, sets the browser's cookie and shows the declaration. It stores nothing, so the
-// clerk or a chat program can open a link without using it up.
+// openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a member who has
+// declared is redirected to scoring. It stores nothing, so the clerk or a chat program can open a link without using it up.
 func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
@@ -148,7 +148,7 @@ func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.
 	return declarationPage(v, secret), nil
 }
 
-// changeAsExpert applies change with the member as the actor, if proves still accepts the member under the lock.
+// changeAsExpert locks v's member, repeats the credential check "proves" (errLink if it fails), and saves change as the member's own act.
 func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVisit, proves func(*committee.Member) bool, change func(*committee.Member, committee.Act) error) error {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -233,8 +233,7 @@ func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.For
 	return page, err
 }
 
-// saveMarks stores the marks that a member has typed. If any is invalid it stores none, and shows them again with the
-// errors.
+// saveMarks stores a member's typed marks. If one is invalid or the case is suspended, it stores none and shows them with the errors.
 func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {

@@ -64,6 +64,7 @@ func newExpertPage(show string, v expertVisit) expertPage {
 	return page
 }
 
+// declarationPage builds the page on which a committee member declares any ties to the bidders. secret is that of the member's link.
 func declarationPage(v expertVisit, secret string) expertPage {
 	page := newExpertPage("declare", v)
 	page.Secret = secret

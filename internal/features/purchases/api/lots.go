@@ -94,7 +94,7 @@ type lotView struct {
 	Here               bool // the page is that of this lot
 }
 
-// Divided reports whether the page is that of a project whose offers are made in its lots.
+// Divided reports whether the page shows a purchase that is divided into lots. It is false on the page of one of those lots.
 func (p supplierPage) Divided() bool { return len(p.Lots) > 0 && p.Tender.Project == "" }
 
 // supplierLots returns all lots of the purchase that t is or belongs to, each with its public status for the supplier who.
@@ -148,8 +148,8 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	return nil
 }
 
-// groupLots removes from all, in place, the lots that take offers under their parent's notice, and counts them in the parent's
-// entry, which it marks as taking offers. A lot stays if the supplier has bid in it, or if it has a later round or another deadline.
+// groupLots merges into a listed parent purchase its lots that take offers in their first round until the parent's deadline: it counts
+// them in its Lots, sets its Taking, and removes them from the slice in place. A lot with the supplier's offer is counted but stays.
 func groupLots(all []tenderView) []tenderView {
 	at := map[string]int{}
 	for i, t := range all {

@@ -72,7 +72,7 @@ func (s *Service) publishesNotices(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
 
-// loadNotices returns a case's notices with their duties and placements. It is empty for the procedures of other features.
+// loadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other features get none.
 func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices, err error) {
 	if !s.publishesNotices(c.Kind) {
 		return p, nil

@@ -111,7 +111,7 @@ type listedNotice struct {
 	early                   bool
 }
 
-// loadListedNotices returns a case's notices for the home page, oldest first and cached, without a lot's excerpts of its parent's.
+// loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat the parent's notice.
 func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.get(c.Number, c.Seq); found {
 		return cached, nil
@@ -135,8 +135,8 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 	return list, nil
 }
 
-// add adds a case's current notices to the board: recent ones, a hearing until its last day, and an intention until
-// suppliers are invited. list must not be empty.
+// add adds a case's notices (list, not empty, oldest first) to b.Recent if they are at most recentDays old. A notice that precedes
+// the tender goes instead to b.Intents, or to b.Hearings until its last day, and only if it is the last notice of an open case.
 func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Date) {
 	for _, n := range slices.Backward(list) {
 		if !n.early && calendar.DateOf(n.from).DaysUntil(today) <= recentDays {

@@ -26,7 +26,7 @@ func (s *Service) printedOrigin() string {
 // printedText returns the text of a notice with full addresses, for printing and copying.
 func (s *Service) printedText(text string) string { return withOrigin(text, s.printedOrigin()) }
 
-// withOrigin completes the paths of public pages in the text of a notice.
+// withOrigin puts origin before each path of a purchase's public page in text, so that the path becomes a full URL.
 func withOrigin(text, origin string) string {
 	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
 }
@@ -60,7 +60,7 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 	return err
 }
 
-// label returns the title of a notice, with its position, part and day if the case has others of that title.
+// label returns a notice's title, marked if it is void. If other notices share the title, it adds an ordinal, the duty's Part and the date.
 func (p caseNotices) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {

@@ -89,9 +89,8 @@ type openedRounds struct {
 	state  string // as in CaseOffers
 }
 
-// loadVisibleOffers decrypts the opened offers of round no. With 0 it returns those that count now: of all rounds of an
-// extended call for projects, or of the last round of a purchase. A user who sees the case but neither conducts nor examines
-// it gets the state "none" and no error.
+// loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a call for projects,
+// or the last round of a purchase. A user who neither conducts the tender nor examines the case gets the state "none" and no error.
 func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)

@@ -66,8 +66,8 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	return kase, d, err
 }
 
-// loadReleaseSources reads the notices and contract books of the purchase or call to which a case belongs, and of its lots
-// or projects. It sets the buyer, page address and renewed process in pub. Without a notice it returns nil.
+// loadReleaseSources returns the notices, contract books and renewals of the purchase or call to which a case belongs, and of its lots
+// or projects, for open data. It sets pub.Unit, pub.Buyer, pub.Page and pub.Renews. It returns nil if no notice was published.
 func (s *Service) loadReleaseSources(ctx context.Context, number string, pub *contracts.Publication) ([]contracts.Source, error) {
 	root, d, err := s.loadDisclosure(ctx, number)
 	if err == nil && d.Parent != "" {

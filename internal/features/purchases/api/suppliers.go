@@ -125,8 +125,8 @@ func (s *Service) supplierPages() http.Handler {
 	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, plainSupplierCookie, pages))
 }
 
-// supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. known requires a login.
-// Files are read only if takesFiles and the supplier is signed in, to bound memory. The time limit begins after their slow upload.
+// supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. If known is true, a visitor must
+// sign in. To bound memory, files are read only if takesFiles and the supplier is signed in. The time limit begins after the upload.
 func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
@@ -194,7 +194,7 @@ func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err erro
 	cmp.Or(pageTemplates[page.Show], pageTemplates["error"]).Send(g, s.Logger, status, page)
 }
 
-// supplierDownload serves a file. send returns an error only before it has responded, and the error is shown as a page.
+// supplierDownload returns a handler that runs send with a timeout, and shows its error as a page. send may fail only before responding.
 func (s *Service) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)

@@ -49,7 +49,7 @@ func showEmptyForm(page func(rest.Form) supplierPage) supplierHandler {
 	return func(_ context.Context, v supplierVisit) (supplierPage, error) { return page(returnForm(v)), nil }
 }
 
-// shownNoticeVersion returns the version of the privacy notice that the form showed.
+// shownNoticeVersion returns the version of the privacy notice that the registration form showed, or 0 if the form does not say.
 func shownNoticeVersion(form rest.Form) int {
 	version, err := strconv.Atoi(form.Get("notice"))
 	if err != nil {

@@ -25,9 +25,9 @@ func (d dealings) has(supplier string) bool {
 	return has
 }
 
-// visibleMandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round suggests an
-// offer, so it is withheld until an opening. A mandate that answers a rejection made during that round is shown, because the supplier
-// could have made an offer without it.
+// visibleMandate returns the last of a supplier's mandates that the buyer may see, or the zero value. A mandate uploaded during a sealed
+// round suggests an offer, so it is withheld until an opening. It is shown if it replaces a mandate that was rejected during that
+// round, because the supplier could have made an offer without it.
 func (d dealings) visibleMandate(all bidding.Mandates) (shown bidding.Mandate) {
 	for _, m := range all {
 		first := slices.IndexFunc(shown.Verdicts, func(v bidding.Verdict) bool { return !v.Confirmed })
@@ -78,7 +78,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 	return d, nil
 }
 
-// dealingsOf returns the dealings (letters and opened offers) of the suppliers, by id, with the units for which buys is true.
+// dealingsOf runs dealingsIn for the given supplier ids, on the tenders of all units for which the filter buys returns true.
 func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
 	all, err := s.listTenders(ctx, nil)
 	if err != nil {

@@ -21,7 +21,7 @@ type finalView struct {
 	Receipt *receiptView
 }
 
-// finalRounds returns the rounds of final prices that followed the offer round no, from 1. It decrypts the closed ones.
+// finalRounds returns the rounds of final prices that followed a round of offers, with the closed ones decrypted. no counts from 1.
 func (s *Service) finalRounds(ctx context.Context, number string, t purchasing.Tender, no int) ([]bidding.Final, error) {
 	return s.Bidding.Finals(ctx, roundOf(number, t, no), t.Rounds[no-1].Finals)
 }
@@ -53,7 +53,7 @@ func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidd
 	return own, nil
 }
 
-// finalDue returns the closing time of a final price that a supplier has yet to submit, or "".
+// finalDue returns, as text, the deadline of the running round of final prices if the supplier is invited and has not answered, or "".
 func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Supplier) (string, error) {
 	calls := t.last.Finals
 	if len(calls) == 0 || calls[len(calls)-1].Ended {
@@ -149,8 +149,7 @@ type FinalPriceEntry struct {
 	AfterReset bool `json:"after_reset,omitempty" doc:"officials reset the supplier's password between its offer and this"`
 }
 
-// buyerFinals returns the rounds of final prices that followed a round of offers, as the buyer sees them: only closed rounds
-// have prices.
+// buyerFinals returns the buyer's view of the rounds of final prices that followed the offer round r. Only closed rounds have prices.
 func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r bidding.Round) (list []FinalPriceRound, err error) {
 	finals, err := s.finalRounds(ctx, r.Case, t, r.No)
 	for _, f := range finals {

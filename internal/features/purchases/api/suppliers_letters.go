@@ -76,7 +76,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 	return own, err
 }
 
-// addLetterProgress sets v.State from the letter's own case, number, and adds the answer once that case is closed.
+// addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed, it adds the answer.
 func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已经登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
@@ -215,8 +215,8 @@ type LetterJudgement struct {
 	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }
 
-// registerLetter answers the task that registers a timely 质疑, and returns the case of any letter. It first files a letter that has no
-// case yet. It refuses an untimely 质疑, which is closed by its own task.
+// registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑 it also accepts
+// the open registration task. It refuses an untimely 质疑, which is closed by its own task, and any user but the buyer.
 func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	if err != nil {

@@ -84,7 +84,7 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 	return err
 }
 
-// letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is its case number, or "".
+// letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is the 质疑's own case number, or "".
 func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
 	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil
@@ -106,7 +106,7 @@ func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about recor
 	return notes, err
 }
 
-// refuseUntimely returns the error for a 质疑 that came outside its period. The error names the case in which it is closed.
+// refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the buyer must reply.
 func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {

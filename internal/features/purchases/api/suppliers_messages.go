@@ -39,8 +39,8 @@ var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发�
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
 
-// NotifySuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
-// to the supplier's pages.
+// NotifySuppliers queues a mail or an SMS for each supplier whom an event of the last recentFor concerns. A message only points to the
+// suppliers' pages. It does nothing if neither channel is configured.
 func (s *Service) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
@@ -235,7 +235,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding
 	return all, err
 }
 
-// senderOf returns the supplier whose letter about a purchase was filed as the case number registered, as a list of one or none.
+// senderOf returns the sender of the letter about purchase that was filed as a case; registered is that case's number. It may return none.
 func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {

@@ -53,8 +53,8 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	return o, bidding.CheckPrice(o.Price)
 }
 
-// offerConfirmationPage turns the page of a tender into the one that shows an offer for confirmation and takes its files. Files are chosen
-// last, so that no correction of the sum loses them.
+// offerConfirmationPage turns a tender's page into the one where the supplier confirms o and chooses its files, or says what an ambiguous
+// price means. Files are chosen last, so that no correction of the sum loses them.
 func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 	c := newConfirmation(page.Form.Values)
 	if c.Readings == nil {
@@ -81,7 +81,7 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 	return offerConfirmationPage(page, o), nil
 }
 
-// submitOffer seals and stores an offer. Nothing of it is stored unsealed.
+// submitOffer validates, encrypts and stores the posted offer with its files, replacing the supplier's earlier offer in the last round.
 func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {

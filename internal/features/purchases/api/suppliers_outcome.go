@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// ownOutcomes returns a supplier's result in each round of a tender. A round is included only if the supplier bid online in
-// it, or has a confirmed mandate: anybody can register a name.
+// ownOutcomes returns a supplier's results by round number, from 1. Anybody can register a name, so without a confirmed mandate it returns
+// only the rounds in which the supplier bid online. In a call for projects, a proposal in any round counts for all rounds.
 func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
 	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {

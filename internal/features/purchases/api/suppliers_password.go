@@ -59,8 +59,8 @@ func (s *Service) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
-// requestResetCode sends a password reset code to the supplier with the typed credit code. It looks the account up in the
-// background, so that every visitor gets the same response at once.
+// requestResetCode sends a reset code to the supplier with the typed credit code, if mail or SMS is set up, and shows the new-password
+// page. It limits the requests of each client, and finds the account in the background, so that all visitors get the same response at once.
 func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPasswordPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
@@ -93,7 +93,7 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	return next, nil
 }
 
-// deliverResetCode stores a new reset code for the supplier with a credit code, and sends it. It silently does nothing if there is
+// deliverResetCode stores and sends a new reset code for the supplier whose credit code is code. It silently does nothing if there is
 // no such account, the supplier cannot be reached, or it has recently got maxSentCodes codes.
 func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	who, err := s.findSupplier(ctx, code)
@@ -119,7 +119,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 		"重设码 "+hyphenateCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
 }
 
-// channelTo returns how a supplier is reached. The channel is empty if it cannot be.
+// channelTo returns the channel and address that reach a supplier: mail if possible, otherwise SMS, otherwise an empty channel.
 func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	switch {
 	case s.canSendOver(notify.Mail) && who.Mail != "":
@@ -155,8 +155,8 @@ func mobileNumber(phone string) string {
 	return digits
 }
 
-// matchReset returns the password reset whose code was typed: a confirmed request, or a new reset for a code sent by mail or
-// SMS. It always compares two hashes for a wrong code, so that the time taken reveals nothing about the account.
+// matchReset returns the reset that the typed reset code unlocks for the credit code code: a confirmed request, or a new unsaved one for a
+// mailed or texted code. A wrong code gives errResetCode, always after two hash comparisons, so that timing reveals nothing.
 func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
 	now := s.Clock.Engine()
 	sent, given := bidding.Recovery{ID: rand.Text(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}

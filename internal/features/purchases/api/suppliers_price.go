@@ -44,7 +44,7 @@ type confirmation struct {
 	Fields url.Values
 }
 
-// newConfirmation returns confirmation data with the typed fields except the price, and the amounts an ambiguous price may mean.
+// newConfirmation starts the confirmation of a typed form: it copies all fields but the price, and lists what an ambiguous price may mean.
 func newConfirmation(typed url.Values) *confirmation {
 	c := &confirmation{Fields: url.Values{}}
 	for name, values := range typed {

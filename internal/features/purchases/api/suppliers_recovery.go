@@ -63,13 +63,13 @@ type SupplierResetDecision struct {
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed"`
 }
 
-// isWithinUnit reports whether unit is the unit above or one of its descendants.
+// isWithinUnit reports whether the unit with the code `unit` is the unit with the code `above`, or one of its descendants.
 func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
 }
 
-// requestResetByID requests a password reset for a supplier with whom the user has dealings, in the name of a street that
-// has them.
+// requestResetByID requests a password reset for the supplier in.ID, who must have dealings with the user. The user acts in the first
+// buyer's post whose street deals with the supplier, or else in the active post.
 func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
 	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
@@ -92,8 +92,7 @@ func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.
 	return s.requestReset(ctx, by, k.Code)
 }
 
-// requestResetByCode requests a password reset for a credit code. The response does not reveal whether the code has an
-// account.
+// requestResetByCode requests a password reset for a credit code. The response does not reveal whether the code has an account.
 func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[SupplierResetRequest]) (*rest.Reply[ResetCode], error) {
 	code, err := bidding.ReadCode(in.Body.Code)
 	if err != nil {
@@ -102,8 +101,8 @@ func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[Supplier
 	return s.requestReset(ctx, access.From(ctx).Actor(), code)
 }
 
-// requestReset stores a request to reset a supplier's password, and notifies the supplier and the deciders. It returns the
-// reset code, which works only after a second person has confirmed.
+// requestReset stores a request to reset the password of the credit code code, voids the street's pending requests for it, and notifies
+// the supplier and the deciders. It returns the reset code, which works only after a second person has confirmed.
 func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code string) (*rest.Reply[ResetCode], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -175,8 +174,8 @@ func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *pro
 	return nil
 }
 
-// viewReset returns a reset request as the user sees it. The supplier's name and contact are shown only as far as the user
-// may know them.
+// viewReset formats a reset request. Only a user who may decide a pending request sees the supplier's contact. The name is shown to that
+// user and to a street that deals with the supplier; once the request is not pending, only to a confirmer who did not request it.
 func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
 	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
 	if v.State != bidding.Requested {
@@ -225,7 +224,7 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 	return rest.Answer(list), nil
 }
 
-// decideReset records the second person's decision. Confirming ends the supplier's password and sessions.
+// decideReset records the second person's decision on a reset. Confirming voids the supplier's password and sessions, and notifies it.
 func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierResetDecision]) (*rest.Reply[SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -270,7 +269,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 }
 
 // checkResetConfirmation refuses to confirm a reset unless the user has just re-authenticated and is independent of the requester.
-// If the street has no dealings with the supplier (known is false), the supplier must have an account and belong nowhere else.
+// If the street has no dealings with the supplier (known is false), the reset must also pass checkResetWithoutDealings.
 func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
 	if !known {
 		if err := s.checkResetWithoutDealings(ctx, units, r, who); err != nil {

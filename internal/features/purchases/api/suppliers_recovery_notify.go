@@ -40,8 +40,8 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 	return s.Outbox.QueueMessages(ctx, asks)
 }
 
-// resetDeciders returns who is asked to decide a reset that by requests: the street's head, if the street deals with the supplier
-// (known) and has a head other than the user, and otherwise the district's confirmers in any of its units.
+// resetDeciders returns who is asked to decide a reset whose requester is by. That is the street's head if the street deals with the
+// supplier (known), the post is filled and the user does not hold it. Otherwise it is the district's confirmers in any of its units.
 func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, district string, known bool) (all []procedure.Holder, err error) {
 	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
 	manned, err := s.Reader.Manned(ctx, head, s.Clock.Today())

@@ -83,7 +83,8 @@ func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (strin
 	return preciseTime(all[len(all)-1].At), err
 }
 
-// ownResets returns a supplier's resets and requests, newest first. A reset lists the account's offers and mandates until the next.
+// ownResets lists a supplier's resets and reset requests, newest first. Each effective reset carries the offer submissions, withdrawals
+// and mandate uploads that followed it, up to the next effective reset.
 func (s *Service) ownResets(ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates) (list []ownReset, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if err != nil || len(all) == 0 {
@@ -134,9 +135,9 @@ type OpenedReset struct {
 	Since    []string  `json:"since" doc:"what the account submitted, replaced or withdrew in this round afterwards"`
 }
 
-// roundResets returns the password resets that bear on an opened round: all those of its participants, and those that the
-// buyer requested during the round, which may have kept a supplier out. prints are the fingerprints of the offers submitted
-// or withdrawn after a reset.
+// roundResets returns the password resets that took effect before an opened round's deadline: all those of its participants, and those
+// that the buyer (unit) requested and that took effect during the round, which may have kept a supplier out. prints are the
+// fingerprints of the offers submitted or withdrawn after a reset.
 func (s *Service) roundResets(ctx context.Context, unit string, t purchasing.Tender, round bidding.Round) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {

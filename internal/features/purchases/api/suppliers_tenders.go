@@ -44,7 +44,7 @@ type tenderView struct {
 // Cancelled reports whether the case has ended before its offers were opened.
 func (t tenderView) Cancelled() bool { return !t.Running && !t.last.Opened }
 
-// Paper returns the name of the document that suppliers submit.
+// Paper returns the Chinese term for what suppliers submit: 项目申报书 in a call for projects, otherwise 响应文件.
 func (t tenderView) Paper() string {
 	if t.Call != nil {
 		return "项目申报书"
@@ -144,7 +144,8 @@ func (s *Service) loadCasesOfKinds(ctx context.Context, wanted func(procedure.Ki
 	})
 }
 
-// listTenders returns the purchases that have invited suppliers, regardless of the session's scope.
+// listTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's scope.
+// open selects open or closed cases; nil selects both.
 func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, err error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
@@ -274,7 +275,7 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-// loadTenderPage returns a purchase's page with the visitor's receipts, letters and results, but without the issued documents.
+// loadTenderPage builds a purchase's page with the visitor's mandate and last round's receipts, letters and result, but without documents.
 func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {

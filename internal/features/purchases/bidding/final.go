@@ -30,8 +30,8 @@ func (f Final) Invitation(supplier string) (Offer, bool) {
 	return Offer{}, false
 }
 
-// Finals returns the rounds of final prices that followed the opened round r. It decrypts the prices of those that have
-// closed.
+// Finals returns the state of each round of final prices (calls) that followed round r, with the prices of the closed ones decrypted.
+// Unless calls is empty, it calls Open on r, and so refuses before r's deadline.
 func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound) ([]Final, error) {
 	if len(calls) == 0 {
 		return nil, nil
@@ -103,7 +103,7 @@ func (s Safe) SubmitFinal(ctx context.Context, f Final, who Supplier, fen int64)
 	return s.putFinal(ctx, f, Offer{Supplier: who, Price: fen})
 }
 
-// Leave seals a supplier's statement that it leaves the negotiation.
+// Leave records that an invited supplier leaves the negotiation, as a sealed final price of 0. It refuses if late or after a real price.
 func (s Safe) Leave(ctx context.Context, f Final, who Supplier) error {
 	return s.putFinal(ctx, f, Offer{Supplier: who})
 }

@@ -85,7 +85,7 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	return s.Store.FormerOffersOf(ctx, round)
 }
 
-// Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over, and counts them. The records stay.
+// Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over. n counts the offers, whose records stay.
 func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	due, err := s.Store.UnclearedOffers(ctx, s.Clock)
 	if err != nil {

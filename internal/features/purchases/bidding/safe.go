@@ -30,12 +30,12 @@ type Safe struct {
 	Filed func(ctx context.Context, number string) (procedure.Filing, error)
 }
 
-// Put encrypts and stores an offer, replacing the supplier's earlier one. The files of a refused offer are deleted.
+// Put validates, encrypts and stores an offer, replacing the supplier's earlier one. If the store refuses it, its files are deleted.
 func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	return s.putReplacing(ctx, r, o, Offer{})
 }
 
-// putReplacing is Put for an offer that may share files with current, the one it replaces.
+// putReplacing is Put for an offer that replaces current. Files that both share are kept. It refuses if current was replaced meanwhile.
 func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
@@ -78,7 +78,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
 
-// Drop withdraws a supplier's offer.
+// Drop withdraws a supplier's offer, and keeps a record of it (Former). It refuses after the deadline, or if there is no offer.
 func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -135,7 +135,7 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	return key.OffersOf(r, func(round string) ([]Sealed, error) { return s.Store.EndRound(ctx, round, r.Until, s.Clock) })
 }
 
-// PutFile encrypts and stores a file of an offer.
+// PutFile encrypts and stores one file of the MIME type kind, and returns its description. The caller must add that to the offer.
 func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string, content []byte) (File, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {

@@ -35,8 +35,8 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 	return seal.Key(k).For(fmt.Sprintf("%s %q %d %q", purpose, r.Case, r.No, who))
 }
 
-// pseudonym returns the keyed hash under which the supplier who is stored in round r, or the round itself if who is "". Pseudonyms
-// of two purchases cannot be linked.
+// pseudonym returns the keyed hash that stands for a supplier in the stored data of round r. who is the supplier's id; with "" the hash
+// stands for the round itself. Pseudonyms of two purchases cannot be linked.
 func (k Key) pseudonym(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])

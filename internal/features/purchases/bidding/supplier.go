@@ -101,7 +101,7 @@ func digitToZero(r rune) rune {
 	return -1
 }
 
-// readTextField collapses the white space of a required field and validates it. title names the field in the error.
+// readTextField collapses a field's white space, and refuses it if empty, invalid or over most characters. title names it in the error.
 func readTextField(typed, title string, most int) (string, error) {
 	text := strings.Join(strings.Fields(typed), " ")
 	if n := utf8.RuneCountInString(text); n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, isForbiddenControl) {

@@ -11,8 +11,8 @@ import (
 // Cell is the place of a mark: indexes into a link's bidders and criteria.
 type Cell struct{ Bidder, Criterion int }
 
-// ReadMarks parses the marks that a member has typed into one score sheet for each bidder. A bidder without any mark gets no
-// sheet. wrong holds the error of each invalid cell.
+// ReadMarks parses the member's typed marks, and returns one score sheet for each bidder that has any mark. typed returns a cell's text.
+// wrong holds the error of each invalid or missing mark on those sheets. The member is not changed.
 func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, wrong map[Cell]string) {
 	wrong = map[Cell]string{}
 	for b, bidder := range m.Link.Bidders {
@@ -39,7 +39,7 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 	return sheets, wrong
 }
 
-// toHalfWidth converts the digits and full stops of a Chinese keyboard.
+// toHalfWidth converts a full-width digit or a Chinese full stop to ASCII, and returns any other character unchanged.
 func toHalfWidth(r rune) rune {
 	switch {
 	case r >= '０' && r <= '９':

@@ -129,8 +129,7 @@ func (m *Member) addHistory(a Act, what, text string) {
 	m.History = append(m.History, Entry{At: a.At, By: a.By, What: what, Text: text})
 }
 
-// requireReason returns why with its white space collapsed. If it is empty, too long or invalid, the error shows the prompt
-// ask.
+// requireReason returns why with its white space collapsed. If why is empty, too long or invalid, it returns an error with the prompt ask.
 func requireReason(why, ask string) (string, error) {
 	why = strings.Join(strings.Fields(why), " ")
 	if why == "" || utf8.RuneCountInString(why) > maxReason || !utf8.ValidString(why) || strings.ContainsFunc(why, unicode.IsControl) {
@@ -166,7 +165,7 @@ func (m *Member) Revoke(a Act) {
 	}
 }
 
-// AskToReview asks the member to review the marks; the required text what says which. It refuses without a link or marks.
+// AskToReview records a request that the member review the marks described in what. It refuses if the member has no link or no marks.
 func (m *Member) AskToReview(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
@@ -199,7 +198,7 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 	return nil
 }
 
-// Declare records that the member has no tie to a bidder, and binds the link to the browser with that cookie.
+// Declare records that the member has no tie to a bidder, and binds the link to the browser with that cookie. A repeat changes nothing.
 func (m *Member) Declare(a Act, cookie string) {
 	if !m.Declared() {
 		m.Link.Browser = digest(cookie)
@@ -207,7 +206,7 @@ func (m *Member) Declare(a Act, cookie string) {
 	}
 }
 
-// Recuse takes a member out of the committee who declares a tie to a bidder.
+// Recuse removes a member who declares a tie to a bidder, as Replace does. tie describes the relationship, and is required.
 func (m *Member) Recuse(a Act, tie string) (err error) {
 	if tie, err = requireReason(tie, "请写明与哪一家有什么关系"); err != nil {
 		return err
@@ -217,7 +216,7 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 	return nil
 }
 
-// Score replaces the member's sheets, clears a request to review them and logs the changes. It refuses after maxSaves entries.
+// Score replaces the member's score sheets, clears m.Asked and logs the changes. It refuses once the history has maxSaves entries.
 func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 	if slices.Equal(m.Sheets, sheets) && m.Asked == "" {
 		return nil

@@ -32,8 +32,9 @@ func (r Report) Judge(name string) (Judge, bool) {
 	return Judge{}, false
 }
 
-// Complete returns the report with the members' online sheets, their replacements, and the signs of collusion with their typed
-// decisions. Its findings block a report that changes online marks, omits a member who scores online, or lists a replaced one.
+// Complete returns the report with the online sheets and the replacements taken from members, and with signs, each of which keeps the
+// decision typed for it in r. It drops the sheets of replaced members. found blocks a report that changes online marks, omits a member
+// who scores online, or lists a replaced member.
 func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report, found procedure.Findings) {
 	done.Judges = r.Judges
 	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchasing.Sheet) bool { return s.Online }) // only the store knows those

@@ -63,7 +63,7 @@ type ItemState struct {
 	Taken   int64   `json:"taken"` // what is owed for it
 }
 
-// Settled reports whether nothing is left to accept.
+// Settled reports whether no item of the milestone awaits acceptance. It says nothing about payment.
 func (s Stage) Settled() bool {
 	return !slices.ContainsFunc(s.Items, ItemState.awaitsAcceptance)
 }
@@ -89,8 +89,8 @@ func Fold(entries []Entry) (*Book, error) {
 	return b, nil
 }
 
-// Add validates an entry and returns a new book with it, numbered, with warnings, and pending review if it adds budget. For a
-// repeated entry it returns b and added is false; it refuses other content under a known key. b is never changed.
+// Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds warnings to an acceptance, and marks
+// added budget as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !b.Entries[i].hasSameContent(e) {
@@ -235,8 +235,8 @@ func (b *Book) applyPayment(seq int, p Payment) {
 	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
 
-// nextPaymentDeadline returns when a milestone's next payment is due, or zero if paid covers what is owed. That is the deadline of
-// the first acceptance that paid does not cover, of the advance, or of the final sum.
+// nextPaymentDeadline returns the deadline of a milestone's first acceptance that the sum paid does not cover, or zero if nothing is owed.
+// An advance is due on its own day. Once the final sum is fixed, advances and grants have the deadline of that sum.
 func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:
@@ -277,7 +277,7 @@ func (b *Book) Total() (fen int64) {
 	return fen
 }
 
-// Refund returns the refund of a deposit. Its day is zero while the deposit is held.
+// Refund returns the recorded refund of a deposit. Its Day is zero if no refund is recorded.
 func (b *Book) Refund(kind BondKind) Refund {
 	for _, e := range b.EntriesInForce() {
 		if e.Refund != nil && e.Refund.Kind == kind {

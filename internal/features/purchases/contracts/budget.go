@@ -47,7 +47,7 @@ func (b *Book) grantedFunds() []Fund {
 	return funds
 }
 
-// applyFund recomputes the budgets in force, and posts the added one.
+// applyFund recomputes b.Funds, and posts the added budget f to the ledger under the entry number seq.
 func (b *Book) applyFund(seq int, f Fund) {
 	b.Funds = b.grantedFunds()
 	b.post(seq, Granted, Funds, f.Fen)
@@ -99,7 +99,7 @@ func (b *Book) checkReview(e Entry) error {
 	return nil
 }
 
-// isOverdrawn reports whether the payments of some year exceed its budget and what the year before has left.
+// isOverdrawn reports whether the payments of some year exceed the sum of its budget and the unspent budget of the year before.
 func (b *Book) isOverdrawn() bool {
 	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
 		if e.Payment == nil {

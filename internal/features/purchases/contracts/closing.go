@@ -86,8 +86,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	return nil
 }
 
-// EntryTitle returns a short Chinese name of an entry. Unlike Entry.What, it names a repayment as that of a surplus or of an
-// advance.
+// EntryTitle returns an entry's short Chinese name. Unlike Entry.What, it says whether a repayment returns a surplus or an advance.
 func (b *Book) EntryTitle(e Entry) string {
 	if e.Return != nil {
 		return "退回" + b.surplusName()

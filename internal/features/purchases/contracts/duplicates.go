@@ -48,8 +48,8 @@ func (b *Book) duplicateVoucherError(old Payment) error {
 // its buyer.
 func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() != nil }
 
-// CheckUnique compares an entry with this book, which is another one of the same buyer. It refuses the same contract number, and the
-// same sum on the same voucher. One voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew each year.
+// CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's contract number, and the
+// same sum on the same voucher. A voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew yearly.
 func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:

@@ -48,7 +48,7 @@ func (p Provider) checkMembers() error {
 	return nil
 }
 
-// checkGroup validates the names of an acceptance group. Older clients send none.
+// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). Older clients send no names.
 func checkGroup(names []string) error {
 	for i, name := range names {
 		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") || slices.Contains(names[:i], name) {

@@ -126,8 +126,8 @@ func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 	return b.BookedMilestone(b.Subject(e).milestoneNumber())
 }
 
-// Corrects reports whether e changes an acceptance, payment or repayment that the purchase's case has already recorded; taken holds
-// those flags. It refuses to reverse a termination or a settlement on which the case has acted.
+// Corrects reports whether e adds or reverses an acceptance, payment or repayment after the purchase's case has recorded that step. taken
+// says which steps the case has recorded. It refuses to reverse a termination or a settlement on which the case has acted.
 func (b *Book) Corrects(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.Closing:

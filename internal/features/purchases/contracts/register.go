@@ -169,7 +169,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 	return found
 }
 
-// checkGrant refuses a grant without a case that runs longer than the rules allow from its first day, from.
+// checkGrantDuration refuses a grant whose term, which begins on the day from, is longer than l.GrantMonths.
 func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
@@ -184,7 +184,7 @@ func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelCho
 		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
 }
 
-// checkChannel refuses a procurement method that the year's total for the item does not allow.
+// checkChannel refuses a procurement method that the year's total for the item does not allow. Below the purchase limit any method passes.
 func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	choice, err := t.chooseChannel(earlier, l)
 	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
@@ -193,8 +193,7 @@ func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	return l.Local.Annotate(choice.Check(t.Channel), rules.PurchaseLimit, rules.TenderThreshold)
 }
 
-// budgetYear returns the fiscal year towards which a contract counts: that in which its service begins, or of its first budget if
-// later.
+// budgetYear returns the fiscal year towards which a contract counts: the later of its first year of service and its first budget's year.
 func (t Terms) budgetYear() int {
 	from, _ := calendar.ParseDate(t.Term.From) // Check refuses a bad one
 	if len(t.Funds) == 0 {
@@ -203,8 +202,8 @@ func (t Terms) budgetYear() int {
 	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
-// Purchases returns a unit's purchases for the rule against splitting (化整为零): those in cases, plus its contracts without a
-// case, except grants and the contract with the id except. A contract that ended early counts with its final sum.
+// Purchases returns a unit's purchases for the rule against splitting (化整为零): cases, plus the unit's contracts in force without a case.
+// It leaves out grants and the contract whose id is `except`. A contract that ended early counts with its final sum.
 func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool {
 		return s.Unit == unit && s.ID != except && !s.Void && !s.Annulled && (s.Case == "" || s.Terminated)

@@ -28,8 +28,8 @@ func announcedContract(a award) ocdsContract {
 	return c
 }
 
-// applyContractNotice adds n's contract to its award and returns the release's tags, or nil if either is missing. The
-// contract's OCDS id becomes its number, or the award's id if the number is unknown or already used.
+// applyContractNotice attaches n's contract to the award that n names, and returns the release's tags. It returns nil if n has no contract
+// or the award is unknown. The contract's number becomes its OCDS id; if the number is unknown or already used, the award's id does.
 func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
 	a := p.findAward(n.Award)
 	if a == nil || n.Contract == nil {
@@ -42,7 +42,7 @@ func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
 	return []string{"contract"}
 }
 
-// contractOf returns the contract on an award: from the register, or else from the notice.
+// contractOf returns an award's OCDS contract, built from its book or else from its contract notice. found is false if it has neither.
 func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	switch {
 	case a.book != nil:

@@ -157,8 +157,8 @@ func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchas
 	return &c
 }
 
-// noticeOf returns the contract notice of the award in force when b was registered, or the first contract notice if another
-// case made the award. If there is none and preview is set, it returns a notice with only that award's Process and Award.
+// noticeOf returns the contract notice of the award in force when b was registered, or the first contract notice if s announces no award.
+// Without such a notice, found is true only if preview is set and the award exists; the result then has only Process and Award.
 func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, found bool) {
 	for _, n := range s.Notices {
 		if len(n.Awards) > 0 && (awarded.Award == "" || !n.At.After(b.Entries[0].At)) {
@@ -173,8 +173,8 @@ func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, foun
 	return awarded, preview && awarded.Award != ""
 }
 
-// changes returns the changes that a book's entries make to its OCDS process. The entries up to the contract's notice n make
-// one change, at the time of the notice.
+// changes returns the changes that a book's entries make to its OCDS process. n is the contract's notice: all entries up to its time make
+// one change at that time. Later entries without a releaseTag make none.
 func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 	for i, e := range b.Entries {
 		tag, at := b.releaseTag(e), e.At

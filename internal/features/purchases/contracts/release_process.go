@@ -67,7 +67,8 @@ func (p *process) newAward(public purchasing.PublicAward) award {
 	return a
 }
 
-// firmRef returns a firm's OCDS reference, whose id is its credit code. A firm without one gets id once, and p remembers it.
+// firmRef returns a firm's OCDS reference, whose ID is its credit code. A firm without a code is looked up by name in p.codeless, and
+// is added there with the ID id if it is new.
 func (p *process) firmRef(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	if firm.Code != "" {
 		return ocdsRef{firm.Code, firm.Name}
@@ -87,8 +88,8 @@ func (p *process) noticeDocuments(n purchasing.Notice, kind string) []ocdsDocume
 	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), releaseTime(n.At), "text/html"}}
 }
 
-// ocdsMethod returns the OCDS procurement method of a channel. With a public invitation anybody can take part, whatever the channel is
-// called.
+// ocdsMethod maps a procurement method to "direct", "limited" or "open". invited says that a public invitation was issued, so that anybody
+// could take part: that makes every method but sole source "open".
 func ocdsMethod(c rules.Channel, invited bool) string {
 	switch {
 	case c == rules.SoleSource || c == rules.Grant && !invited:
@@ -216,7 +217,8 @@ func (p *process) sumLots() {
 	}
 }
 
-// setFinalStatus sets the status of a lot, or with lot 0 of the tender and its active lots. A tender stays active while a lot is.
+// setFinalStatus sets the status of a lot, or of all active lots if lot is 0. The tender becomes the first of active, complete and
+// unsuccessful that any lot is; if there is no such lot, it gets status.
 func (p *process) setFinalStatus(lot int, status string) {
 	t := &p.tender
 	t.Lots = slices.Clone(t.Lots)

@@ -16,12 +16,12 @@ type Undo struct {
 // Undone reports whether an entry was reversed.
 func (b *Book) Undone(seq int) bool { return b.undone[seq] }
 
-// EntriesInForce returns the entries that are not reversed, oldest first.
+// EntriesInForce returns the entries that are not reversed, oldest first. It includes reversals, and entries pending or rejected in review.
 func (b *Book) EntriesInForce() []Entry {
 	return slices.DeleteFunc(slices.Clone(b.Entries), func(e Entry) bool { return b.Undone(e.Seq) })
 }
 
-// Subject returns the entry that a reversal reverses, and any other entry itself.
+// Subject returns the entry that e reverses, or e itself if e is not a reversal.
 func (b *Book) Subject(e Entry) Entry {
 	if u := e.Undo; u != nil && u.Seq >= 1 && u.Seq <= len(b.Entries) {
 		return b.Entries[u.Seq-1]

@@ -91,8 +91,8 @@ func ReadSchedule(name string, content []byte, answers map[string]string) (Sched
 // subItem begins an item that may be a part of the one above it.
 var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨])`)
 
-// isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the first row does not.
-// It adds one question about such rows to t, and returns true for them unless the user has answered no.
+// isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the table's first row does not.
+// It adds one question about all such rows to t, and returns false if the user has answered that they are separate items.
 func isSubItem(t *table.Table, row *table.Row) bool {
 	if subItem.MatchString(t.Rows[0].Text(colItem)) || !subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中") {
 		return false
@@ -103,7 +103,7 @@ func isSubItem(t *table.Table, row *table.Row) bool {
 	return answer != "no"
 }
 
-// addRow adds a row's item to s, or rejects the row. heads are the milestones seen so far; it returns them with the row's added.
+// addRow adds a row's item to its milestone in s, or rejects the row. heads are the milestones seen so far; it returns the updated list.
 func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	line := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}
@@ -138,8 +138,7 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	return heads
 }
 
-// readItemPrice returns a row's amount in fen and normalizes its cell. It rejects the row if the amount is missing or
-// invalid.
+// readItemPrice returns a row's amount in fen and normalizes its cell. It rejects the row if the amount is missing or invalid.
 func readItemPrice(row *table.Row) int64 {
 	if row.Require(colFen) == "" {
 		return 0

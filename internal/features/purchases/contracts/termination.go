@@ -73,9 +73,8 @@ func (b *Book) sumAcceptedAndAdvances() (accepted, advances int64) {
 	return accepted, advances
 }
 
-// EarnedAdvance returns the least part of the advance that pays for accepted work: the sum set off against the milestones
-// that were served to their end. The last accepted milestone does not count if its price was reduced, because it may have
-// been cut short.
+// EarnedAdvance returns the minimum share of the advance that the provider keeps on termination: the sum of SetOff of the milestones that
+// were served to their end. The last accepted milestone does not count if its price was reduced, because it may have been cut short.
 func (b *Book) EarnedAdvance() (fen int64) {
 	for _, s := range b.Stages {
 		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.Accepted > 0 && o.Due.After(s.Due) })

@@ -105,8 +105,8 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
 }
 
-// DescribeEarlyAcceptance says in Chinese how many days before the due day a passed an item, and why; it returns "" if a passed
-// none early. Finishing early is lawful, so it is only shown to those who pay and audit.
+// DescribeEarlyAcceptance says in Chinese by how many days the acceptance a preceded the milestone's due day, and why. It returns "" if
+// the acceptance was not early or passed no item. Finishing early is lawful, so it is only shown to those who pay and audit.
 func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""
@@ -131,7 +131,7 @@ type Due struct {
 	Note string `json:"note,omitempty"` // the interest that a late payment incurs
 }
 
-// Dues returns the contract's open obligations.
+// Dues lists what is still to be paid, accepted, repaid or refunded, with deadlines. It omits payments that a rejected review bars.
 func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 	list := []Due{}
 	if b.Void {

@@ -36,7 +36,7 @@ type Part struct {
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
-// clauses returns the placeholders of p's contract terms, with the price fen (blank if 0) and empty rows for the instalments.
+// clauses returns the placeholders of the contract terms of project p as of act a. fen is the price (blank if 0); instalments stay empty.
 func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
 	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatTerm(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
 		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
@@ -119,7 +119,7 @@ func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 	return nil
 }
 
-// withBooks adapts a function that needs the books of a case for newListFunc.
+// withBooks returns a loader for newListFunc that reads the case's contract books and passes them to papers.
 func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) func(context.Context, caseFile) ([]actDocument[T], error) {
 	return func(ctx context.Context, f caseFile) ([]actDocument[T], error) {
 		books, err := s.loadBooks(ctx, f.Number)
@@ -127,7 +127,7 @@ func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) 
 	}
 }
 
-// signedHead returns the common placeholders of a contract or grant agreement. ended formats its status with the termination day.
+// signedHead returns the common placeholders of a contract or grant agreement. ended is the status if terminated, with %s for the day.
 func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
 	h.Day = formatDay(c.SignedOn)

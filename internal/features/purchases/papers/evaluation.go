@@ -121,7 +121,7 @@ func validBids(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
 
-// scoreSheets returns a sheet for each member who gave marks in a scored evaluation. A draft has one for every member, or a blank.
+// scoreSheets returns the sheet of each member who gave marks. A draft evaluation has one for every member, or one blank if it has none.
 func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	for _, e := range f.Evaluations {
 		if !isScored(e.Channel) || len(validBids(e)) == 0 {

@@ -75,7 +75,7 @@ func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
 
 func formatTerm(p purchasing.Project) string { return formatDay(p.From) + "至" + formatDay(p.Until) }
 
-// formatClosingTime returns the moment at which offers close and are opened.
+// formatClosingTime formats in Chinese when offers close and are opened, or returns blanks to fill in by hand if no day is set.
 func formatClosingTime(p purchasing.Project) string {
 	switch {
 	case p.Closes.IsZero():
@@ -91,4 +91,5 @@ func isNegotiated(c rules.Channel) bool {
 	return c == rules.Talks || c == rules.Negotiation || c == rules.SoleSource
 }
 
+// isScored reports whether a procurement method ranks offers by score, not by price alone: open tender, 磋商 and grants do.
 func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks || c == rules.Grant }

@@ -78,6 +78,7 @@ type caseFile struct {
 	page string // the address of its public page
 }
 
+// loadCaseFile returns c with its dossier and its public page's URL. The dossier includes the unsubmitted form set by WithUnsent.
 func (s Source) loadCaseFile(ctx context.Context, c document.Case) (f caseFile, err error) {
 	f.Case = c
 	if s.Page != nil {
@@ -118,7 +119,7 @@ func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actD
 	}
 }
 
-// toDocument returns the entry for a list of documents. Titles name nobody, because the index of a redacted archive keeps them.
+// toDocument returns p's list entry, titled with round and draft or void status. Titles name nobody: a redacted archive keeps them.
 func (p actDocument[T]) toDocument() document.Document[T] {
 	var notes []string
 	if p.Round > 1 {
@@ -151,7 +152,7 @@ func checkReadsEvaluation(_ context.Context, c document.Case) error {
 	return procedure.Errorf(procedure.Forbidden, "document.private", "开标和评审的文书，只有办理评审、定标的岗位和督查、审计能看。")
 }
 
-// takesOffers reports whether the case itself takes and evaluates offers.
+// takesOffers reports whether the case itself takes and evaluates offers: it is neither divided into lots nor a renewal.
 func (f caseFile) takesOffers() bool { return !f.Divided && !f.Renewal }
 
 // Blanks stand for facts that the case lacks, and are filled by hand.
@@ -178,7 +179,7 @@ func formatDayOf(t time.Time) string {
 	return formatDay(calendar.DateOf(t))
 }
 
-// yuan formats an amount for a table; an unknown one is empty.
+// yuan formats an amount in fen as yuan, without the unit. It returns "" for 0, which means that the amount is unknown.
 func yuan(fen int64) string {
 	if fen == 0 {
 		return ""
@@ -203,7 +204,7 @@ func nonBlankLines(text string) (all []string) {
 	return all
 }
 
-// formatISODay formats a day of a contract's term, which the book has validated.
+// formatISODay formats a YYYY-MM-DD date as formatDay does. An invalid date gives blanks to fill in by hand.
 func formatISODay(iso string) string {
 	d, _ := calendar.ParseDate(iso)
 	return formatDay(d)

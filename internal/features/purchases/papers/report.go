@@ -91,7 +91,7 @@ func (f caseFile) reports() (all []actDocument[Report]) {
 	return all
 }
 
-// conclusion returns the committee's recommendation with its reasons.
+// conclusion returns a report's closing paragraphs: the ranked suppliers, or that too few offers are valid, or a blank to fill in.
 func conclusion(e purchasing.Evaluation) []string {
 	ranked := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Rank == 0 })
 	slices.SortStableFunc(ranked, func(a, b purchasing.Bid) int { return a.Rank - b.Rank })

@@ -70,7 +70,7 @@ type Factor struct {
 	Kind string `doc:"评分方式" help:"客观分或者由评审人员独立打分"`
 }
 
-// scoredFactors returns the factors of a project. A project that names none has a single factor for all points beside the price.
+// scoredFactors returns p's scoring factors other than price. If a scored method has none, one factor gets all the non-price points.
 func scoredFactors(p purchasing.Project) (all []Factor) {
 	criteria := p.Criteria
 	if len(criteria) == 0 && isScored(p.Channel) && p.Weight < 100 {

@@ -34,8 +34,8 @@ func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) P
 	return Purchase{Street: c.UnitName(c.Unit, at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
 }
 
-// answeredTasks returns the answered tasks of the application's current version in order, and the task that submitted that version,
-// which is nil for the first version.
+// answeredTasks returns the answered tasks of the application's current version in order, without those of added signers. revision is
+// the task that submitted that version, or nil for the first version.
 func answeredTasks(c document.Case) (since []record.Task, revision *record.Task) {
 	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool { return t.State != record.TaskDone || t.Added != "" })
 	slices.SortFunc(done, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })

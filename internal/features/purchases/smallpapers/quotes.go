@@ -59,7 +59,7 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 	return []document.Document[comparison]{{At: at, Data: func(context.Context) (comparison, error) { return data, nil }}}, nil
 }
 
-// rankQuotes returns all quotes from the lowest up.
+// rankQuotes returns the chosen supplier's quote and the others as table rows, cheapest first, and marks the lowest and the chosen.
 func rankQuotes(f purchasing.SmallForm) (rows []quote) {
 	all := append([]purchasing.Quote{{Name: f.Supplier, Price: f.Amount}}, f.Quotes...)
 	slices.SortStableFunc(all, func(a, b purchasing.Quote) int { return cmp.Compare(a.Price, b.Price) })

@@ -29,7 +29,7 @@ func (supplierRow) TableName() string { return "suppliers" }
 // suppliersRoll names the roll whose key encrypts the suppliers' contact details.
 const suppliersRoll = "suppliers"
 
-// contactColumns returns the encrypted columns, by the label under which each is encrypted.
+// contactColumns returns pointers to r's contact, phone and mail fields, keyed by the label that each one's encryption is bound to.
 func (r *supplierRow) contactColumns() map[string]*string {
 	return map[string]*string{"contact " + r.ID: &r.Contact, "phone " + r.ID: &r.Phone, "mail " + r.ID: &r.Mail}
 }
@@ -58,7 +58,7 @@ func (r *supplierRow) encryptContacts(safe *rolls.Safe) error {
 	return nil
 }
 
-// encryptOldSuppliers encrypts all suppliers' contact details, which must still be plaintext. It ignores rolls but suppliersRoll.
+// encryptOldSuppliers encrypts all suppliers' contact details, which must still be plaintext. It acts only if roll is suppliersRoll.
 func (w *Writer) encryptOldSuppliers(tx *gorm.DB, roll string) error {
 	if roll != suppliersRoll {
 		return nil
@@ -166,8 +166,8 @@ func lateError() error {
 	return db.Conflict(bidding.CodeLate, "已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
 }
 
-// PutOffer stores the offer that seal encrypts, and moves the bidder's earlier one to the former offers. It refuses from the
-// deadline on, and beyond the quota.
+// PutOffer stores the encrypted offer that seal returns for the time of receipt, and moves the bidder's earlier offer to the former
+// offers. It refuses from the deadline on, beyond the quota, and if the earlier offer conflicts with h.Once or h.Replaces.
 func (w *Writer) PutOffer(
 	ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
 ) (kept bidding.Sealed, err error) {
@@ -199,7 +199,7 @@ func (w *Writer) PutOffer(
 	return kept, err
 }
 
-// DropOffer withdraws a bidder's offer by moving it to the former offers. It refuses from the deadline on.
+// DropOffer withdraws a bidder's offer by moving it to the former offers. It refuses from the deadline on, or if there is no offer.
 func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
 	return w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {

@@ -31,6 +31,7 @@ func (memberRow) TableName() string { return "committee_members" }
 // memberKey is the purpose of the key that names and encrypts the members of a case's committees.
 const memberKey = "gongzhi committee 1 "
 
+// decryptMember decrypts the committee member in row. For a row without a body it returns a member with only the id and meeting.
 func decryptMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Member, err error) {
 	m.ID, m.Meeting = row.ID, committee.Meeting{Case: row.CaseNumber, Round: row.Round}
 	if row.Body == "" {

@@ -42,7 +42,7 @@ func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
 }
 
-// Contract returns a contract's book, up to the first entry that was altered in the database.
+// Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
 	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())
 	if err != nil {
@@ -87,13 +87,13 @@ func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	return b, nil
 }
 
-// chainHash returns the hash of an entry, which covers all entries before it.
+// chainHash returns the hash of an entry's body, chained to before, which is the hash of the previous entry.
 func chainHash(before, body string) string {
 	return db.Hash([]byte(before + "\n" + body))
 }
 
-// WriteContract validates e and appends it to a book; e.Agreed creates the book. It refuses an altered book and the buyer's
-// duplicate numbers and vouchers, and passes procedure.TakeClaims(ctx) to store.LockClaims. Repeating an entry changes nothing.
+// WriteContract validates e, appends it to contract id (e.Agreed creates it) and returns the book; a repeated entry changes nothing. It
+// refuses an altered book, a number or voucher that the buyer has used, and what store.LockClaims refuses of the claims in ctx.
 func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if e.Agreed != nil {

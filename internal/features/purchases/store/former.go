@@ -29,8 +29,8 @@ func (r formerRow) toFormer() (bidding.Former, error) {
 	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
 }
 
-// retireOffer moves a bidder's offer to the former offers, and reports whether there was one. It refuses if h.Once is set
-// and there is an offer, or if the offer is not the one that h.Replaces names.
+// retireOffer moves a bidder's offer to the former offers, as replaced or else withdrawn, and reports whether there was one. Its files
+// are due for deletion after h.Keep. It refuses any existing offer if h.Once is set, and a mismatch with h.Replaces if that is set.
 func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {

@@ -27,7 +27,7 @@ func (r *Reader) Placements(ctx context.Context, number string) ([]placement.Pla
 	return db.List(q, "the placements", func(row placementRow) (placement.Placement, error) { return db.Decode[placement.Placement](row.Body) })
 }
 
-// AddPlacement stores a placement once, and writes it to the audit log under the notice's title.
+// AddPlacement stores where a notice of case number was published, and audits that under its title. A known p.ID changes nothing.
 func (w *Writer) AddPlacement(ctx context.Context, number, title string, p placement.Placement) error {
 	if err := db.CheckText(p.Medium, p.Where, p.Why); err != nil {
 		return err

@@ -60,7 +60,7 @@ func voidCodes(tx *gorm.DB, who supplierRow) error {
 	return db.ErrorOf(tx.Model(&recoveryRow{}).Where("code = ?", who.Code).Update("secret", ""), "void reset codes")
 }
 
-// setPassword replaces the password of a locked supplier, voids its other codes and saves the reset.
+// setPassword sets a supplier's password hash, voids all its reset codes, and then saves r. The caller must have locked the supplier.
 func setPassword(tx *gorm.DB, who supplierRow, hash string, r bidding.Recovery) error {
 	if err := tx.Model(&supplierRow{}).Where("id = ?", who.ID).Update("password", hash).Error; err != nil {
 		return fmt.Errorf("set the password of a supplier: %w", err)
@@ -85,8 +85,7 @@ func (r *Reader) Recoveries(ctx context.Context, code string) ([]bidding.Recover
 	return listRecoveries(r.db.Read(ctx).Where("code = ?", code))
 }
 
-// RequestRecovery stores and audits a request to reset a password, and voids the same street's pending ones for that
-// supplier.
+// RequestRecovery stores and audits a request to reset a supplier's password, and voids that street's unconfirmed earlier requests.
 func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if _, err := lockSupplier(tx, "code = ?", r.Code); err != nil {

@@ -23,6 +23,7 @@ type mandateRow struct {
 
 func (mandateRow) TableName() string { return "supplier_mandates" }
 
+// toMandate decodes the row. The zero row gives the zero Mandate.
 func (r mandateRow) toMandate() (bidding.Mandate, error) {
 	if r.ID == "" {
 		return bidding.Mandate{}, nil
@@ -102,8 +103,7 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	})
 }
 
-// JudgeMandate adds a verdict to a supplier's mandate, and writes it to the audit log. Repeating the last verdict changes
-// nothing.
+// JudgeMandate adds a verdict to a supplier's mandate, audits it, and returns the mandate. Repeating the last verdict does nothing.
 func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v bidding.Verdict) (m bidding.Mandate, err error) {
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return m, err

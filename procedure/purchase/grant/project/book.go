@@ -92,7 +92,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{}, nil
 }
 
-// CheckSettlement refuses to settle the expenses of an open project before its last day has passed or its stage Settlement began.
+// CheckSettlement refuses to settle an open project's expenses, unless its last day has passed or its stage Settlement has begun.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
@@ -116,7 +116,7 @@ func instalmentSettlement(milestones []purchasing.BookedMilestone) *purchasing.S
 	return s
 }
 
-// PaymentStage returns the stage that records a kind of payment.
+// PaymentStage returns the stage that records p: Second after an acceptance, Rest after the settlement, Refund for a returned surplus.
 func (intake) PaymentStage(p purchasing.Payment) procedure.Stage {
 	return [...]procedure.Stage{purchasing.AfterAcceptance: Second, purchasing.AfterSettlement: Rest, purchasing.SurplusBack: Refund}[p]
 }

@@ -37,7 +37,7 @@ type checker struct {
 
 // stageChecks says what is done with the form at each stage that has one; the empty stage is the filing.
 var stageChecks = map[string]struct {
-	booked  bool // it reads the contract ledger
+	booked  bool // the stage's check needs the contract ledger
 	check   func(*checker)
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
@@ -90,7 +90,7 @@ func (k *checker) agreementDefaults() map[string]any {
 		"first": first, "second": second, "rest": rest}
 }
 
-// checkAgreement checks the communities and dates, and that the instalments add up to the grant and leave a last one.
+// checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that the last is not 0.
 func (k *checker) checkAgreement() {
 	f := k.form
 	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {

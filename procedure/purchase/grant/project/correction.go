@@ -13,8 +13,8 @@ import (
 var Correction = purchase.NewCorrectionStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
-// TakenOver reports whether the case has recorded m as assessed, accepted and paid, and has passed its settlement and refund.
-// Only the milestones of the last instalment can count as assessed or accepted.
+// TakenOver returns a flag for each ledger entry that the case has already recorded: milestone m's acceptance and payments, and the
+// grant's settlement and refund. Only the milestones of the last instalment can count as assessed or accepted.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Dossier returns the facts for printing the grant agreement: a draft while its stage is open, and none if it had to be uploaded.
+// Dossier returns the facts for printing the signed grant agreement, or a draft while its stage is open. An uploaded one is omitted.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {

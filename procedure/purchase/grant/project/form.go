@@ -41,7 +41,7 @@ type Facts struct {
 	First       int64         `json:"first,omitempty"`
 	Second      int64         `json:"second,omitempty"`
 	Spent       int64         `json:"spent,omitempty"`
-	Paid        *int64        `json:"paid,omitempty"`    // before the settlement, by the book; nil: not settled, or by an earlier release
+	Paid        *int64        `json:"paid,omitempty"`    // paid before the settlement; nil if unsettled or settled by an earlier release
 	Refused     int           `json:"refused,omitempty"` // how many items failed the last acceptance
 }
 

@@ -129,7 +129,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 				return fmt.Errorf("demo: %w", err)
 			}
 		}
-		if err := k.restore(ctx, p.Demo.Now, p.Demo.Speed); err != nil {
+		if err := k.loadOrCreateDemoClock(ctx, p.Demo.Now, p.Demo.Speed); err != nil {
 			return fmt.Errorf("demo clock: %w", err)
 		}
 	} else if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {

@@ -53,7 +53,7 @@ func (k *clock) engineNow() time.Time {
 
 // loadOrCreateDemoClock puts a demo's stored clock in force at the given speed; without one, it creates a clock whose case time
 // is start. If the clock is new or its speed has changed, it stores the clock and signals every open case.
-func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
+func (k *clock) loadOrCreateDemoClock(ctx context.Context, start time.Time, speed int64) error {
 	old, known, err := loadClock(ctx, k.store)
 	if err != nil {
 		return err

@@ -141,7 +141,7 @@ func (l *fallbackSweep) sweepLocally(ctx context.Context) error {
 	}
 }
 
-func (l *fallbackSweep) close() {
+func (l *fallbackSweep) cancelAndWait() {
 	l.stop()
 	l.wait.Wait()
 }

@@ -54,7 +54,7 @@ func TestLookout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		k := &looks{begun: time.Now()}
 		l := k.fallbackSweep(sweeps{})
-		defer l.close()
+		defer l.cancelAndWait()
 		stop := (&jobs.Runner{Log: l.log, Now: time.Now}).Start(l.job())
 		defer stop()
 		for range 20 { // the worker
@@ -103,7 +103,7 @@ func TestLookout_OnDemand(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				k := &looks{begun: time.Now()}
 				l := k.fallbackSweep(c.engine)
-				defer l.close()
+				defer l.cancelAndWait()
 				ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 				defer cancel()
 				require.NoError(t, l.Sweep(ctx, "a"))
@@ -125,7 +125,7 @@ func TestLookout_GoesOn(t *testing.T) {
 		defer cancel()
 		require.ErrorIs(t, l.Sweep(ctx, "a"), context.DeadlineExceeded)
 		require.False(t, ended.Load())
-		l.close()
+		l.cancelAndWait()
 		require.True(t, ended.Load())
 	})
 }
@@ -134,7 +134,7 @@ func TestSweepFollowsTheLastOfSeveralJumps(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		k := &looks{begun: time.Now()}
 		l := k.fallbackSweep(sweeps{worker: true})
-		defer l.close()
+		defer l.cancelAndWait()
 		l.sweepAfterJump()
 		time.Sleep(afterJumpDelay / 2)
 		l.sweepAfterJump()

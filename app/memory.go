@@ -76,7 +76,7 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 		paceGC() // not during the start: what it leaves in use stays for good, and should lie close together
 		now := readHeapStats()
 		if now.isGCHeavy(last) {
-			debug.SetMemoryLimit(l.raise(debug.SetMemoryLimit(-1)))
+			debug.SetMemoryLimit(l.raisedLimit(debug.SetMemoryLimit(-1)))
 		}
 		last = now
 		if ticks%idleTicks != 0 {
@@ -93,7 +93,7 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 }
 
 // raisedLimit returns 1.5 times the current limit, which is passed in bytes, but at most l.most and never less than the current limit.
-func (l memoryLimit) raise(is int64) int64 { return max(is, min(is+is/2, l.most)) }
+func (l memoryLimit) raisedLimit(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
 // idleLimit returns the soft limit for an idle program: twice the live bytes, within l's range. With less, a worker with thousands
 // of cached cases would begin the morning's reminders by collecting all the time.

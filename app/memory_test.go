@@ -20,14 +20,14 @@ func TestHeap(t *testing.T) {
 	require.False(t, before.isGCHeavy(before), "nothing was done")
 
 	l := memoryLimit{least: SoftMemory, most: MaxMemory}
-	require.Equal(t, int64(1152<<20), l.raise(SoftMemory))
-	require.Equal(t, int64(MaxMemory), l.raise(MaxMemory-1))
-	require.Equal(t, int64(4<<30), l.raise(4<<30), "never tighter than it is")
+	require.Equal(t, int64(1152<<20), l.raisedLimit(SoftMemory))
+	require.Equal(t, int64(MaxMemory), l.raisedLimit(MaxMemory-1))
+	require.Equal(t, int64(4<<30), l.raisedLimit(4<<30), "never tighter than it is")
 	require.Equal(t, int64(SoftMemory), l.idleLimit(100<<20))
 	require.Equal(t, int64(2<<30), l.idleLimit(1<<30), "many cached cases")
 	require.Equal(t, int64(MaxMemory), l.idleLimit(2<<30))
 	fixed := memoryLimit{least: SoftMemory, most: SoftMemory}
-	require.Equal(t, int64(SoftMemory), fixed.raise(SoftMemory), "whoever sets one has it")
+	require.Equal(t, int64(SoftMemory), fixed.raisedLimit(SoftMemory), "whoever sets one has it")
 	require.Equal(t, int64(SoftMemory), fixed.idleLimit(1<<30))
 }
 

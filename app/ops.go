@@ -41,7 +41,7 @@ func (a *App) setUpFallbackSweep(c *services, sweeps client.Client) *fallbackSwe
 	run := func(ctx context.Context) error { return sweep().Run(ctx) }
 	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), run, c.store.Runs, a.log)
 	l.ping = c.repairer.Ping
-	a.onClose("fallbackSweep", func(context.Context) error { l.close(); return nil })
+	a.onClose("fallbackSweep", func(context.Context) error { l.cancelAndWait(); return nil })
 	return l
 }
 

@@ -40,7 +40,7 @@ func (a *App) setUpTelemetry(ctx context.Context, cfg config.Config, p Parts) er
 	if p.Traces != nil {
 		return nil
 	}
-	traces, err := telemetry.Tracing(ctx, os.Getenv, p.serviceName())
+	traces, err := telemetry.Tracing(ctx, os.Getenv, p.tracingServiceName())
 	if err != nil || traces == nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (a *App) setUpTelemetry(ctx context.Context, cfg config.Config, p Parts) er
 	return nil
 }
 
-func (p Parts) serviceName() string {
+func (p Parts) tracingServiceName() string {
 	switch {
 	case p.Server && p.Worker:
 		return "gongzhi"

@@ -28,7 +28,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 			return errNoTarget()
 		}
 	case ActRemoveSigner:
-		if !slices.ContainsFunc(d.openSignerTasks(*t), func(o TaskSnapshot) bool { return o.Task == c.Removed }) {
+		if !slices.ContainsFunc(d.openSignerTasksOf(*t), func(o TaskSnapshot) bool { return o.Task == c.Removed }) {
 			return Errorf(Invalid, "signer.choice", "请选择一位尚未签署的加签人。")
 		}
 	case ActExtend:

@@ -193,7 +193,7 @@ func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 		return t.errClosed(by)
 	case !t.Holder.IsHeldBy(by):
 		return NotHolder(t.Holder)
-	case len(d.openSignerTasks(t)) == 0:
+	case len(d.openSignerTasksOf(t)) == 0:
 		return NoSigner()
 	case t.Late:
 		return t.errClosed(by)

@@ -102,6 +102,6 @@ func (d Snapshot) findTask(task string) *TaskSnapshot {
 	return &d.Tasks[i]
 }
 
-func (d Snapshot) openSignerTasks(t TaskSnapshot) []TaskSnapshot {
+func (d Snapshot) openSignerTasksOf(t TaskSnapshot) []TaskSnapshot {
 	return slices.DeleteFunc(slices.Clone(d.Tasks), func(o TaskSnapshot) bool { return o.Parent != t.Task || !o.Live })
 }

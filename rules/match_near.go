@@ -152,7 +152,7 @@ func sharedPhrases(own, given []string) []string {
 			longest = max(longest, n)
 		}
 		if phrase := strings.ToUpper(strings.Join(own[i:i+longest], "")); utf8.RuneCountInString(phrase) >= 2 {
-			out = withPhrase(out, phrase)
+			out = addMaximalPhrase(out, phrase)
 		}
 		i += max(longest, 1)
 	}
@@ -160,7 +160,7 @@ func sharedPhrases(own, given []string) []string {
 }
 
 // addMaximalPhrase appends phrase to list and deletes the entries that phrase contains. If an entry contains phrase, it does nothing.
-func withPhrase(list []string, phrase string) []string {
+func addMaximalPhrase(list []string, phrase string) []string {
 	if slices.ContainsFunc(list, func(p string) bool { return strings.Contains(p, phrase) }) {
 		return list
 	}

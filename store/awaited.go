@@ -32,7 +32,7 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 // OverdueAt returns an item for each required open task whose deadline has passed at the moment by. The query lists all card
 // colours so that it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
-	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanFiledTask, selectFiledTasks+`
+	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanTaskWithFilingUnit, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
 	if err != nil || len(tasks) == 0 {
 		return nil, err
@@ -51,7 +51,7 @@ func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, e
 // paused clocks and suspended cases. It implements ops.AwaitedItems.
 func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
-	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanFiledTask, selectFiledTasks+`
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanTaskWithFilingUnit, selectFiledTasks+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = ? OR body LIKE '%"lapsed":%')`,
 		db.Micros(by), db.Never)
 	if err != nil {
@@ -75,7 +75,7 @@ type filedTask struct {
 
 const selectFiledTasks = `SELECT body, ` + holderName + `, (SELECT unit FROM cases WHERE number = tasks.case_number) FROM tasks`
 
-func scanFiledTask(rows *sql.Rows) (t filedTask, err error) {
+func scanTaskWithFilingUnit(rows *sql.Rows) (t filedTask, err error) {
 	var body, name string
 	if err := rows.Scan(&body, &name, &t.filer); err != nil {
 		return t, err

@@ -22,7 +22,7 @@ type countKey struct {
 	kind                               procedure.Kind
 }
 
-func (k countKey) columns() []string {
+func (k countKey) columnValues() []string {
 	return []string{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind)}
 }
 
@@ -61,7 +61,7 @@ const addCounts = `INSERT INTO desk_counts (holder_unit, holder_role, holder_use
 // write adds the deltas to desk_counts. It locks the rows in the order of their keys, so that two transactions cannot deadlock.
 func (d countDeltas) write(c *db.Script) error {
 	maps.DeleteFunc(d, func(_ countKey, n int) bool { return n == 0 })
-	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columns(), b.columns()) })
+	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columnValues(), b.columnValues()) })
 	err := db.Insert(c, addCounts, keys, func(k countKey) []any {
 		return []any{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind), d[k]}
 	})

@@ -142,7 +142,7 @@ func (r *Reader) saveFullTextTerms(tx *gorm.DB, number, terms string) error {
 	return tx.Exec("INSERT INTO fts_terms (rowid, terms) VALUES (last_insert_rowid(), ?)", terms).Error
 }
 
-func (r *Reader) dropFullText(tx *gorm.DB) error {
+func (r *Reader) clearFullTextIndex(tx *gorm.DB) error {
 	err := tx.Exec("DELETE FROM fts_cases").Error
 	if err == nil && !r.db.Postgres() {
 		err = tx.Exec("INSERT INTO fts_terms (fts_terms) VALUES ('delete-all')").Error

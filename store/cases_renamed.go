@@ -49,7 +49,7 @@ func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
 }
 
 // showPresentHolderNames sets Holder.UnitName of the unfinished tasks to the unit's present name. It writes nothing to the database.
-func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
+func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task) error {
 	open := map[string]*record.Task{}
 	for i, t := range tasks {
 		if t.Unfinished() {

@@ -36,10 +36,10 @@ func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, e
 
 // taskOrders are the orders of the boxes; the empty box holds every task that the scope sees.
 var taskOrders = map[record.TaskBox]taskOrder{
-	record.BoxTodo:    {db.Ascending("tasks.todo", "due", "id"), byDue},
-	record.BoxOverdue: {db.Ascending("tasks.overdue", "due", "id"), byDue},
+	record.BoxTodo:    {db.Ascending("tasks.todo", "due", "id"), dueSortKey},
+	record.BoxOverdue: {db.Ascending("tasks.overdue", "due", "id"), dueSortKey},
 	record.BoxDone:    {db.Descending("tasks.done", "closed_at", "id"), func(t taskRow) int64 { return t.ClosedAt }},
-	"":                {db.Ascending("tasks", "due", "id"), byDue},
+	"":                {db.Ascending("tasks", "due", "id"), dueSortKey},
 }
 
 type taskOrder struct {
@@ -47,7 +47,7 @@ type taskOrder struct {
 	key func(taskRow) int64
 }
 
-func byDue(t taskRow) int64 { return t.Due }
+func dueSortKey(t taskRow) int64 { return t.Due }
 
 // taskOrderOf returns the sort order that f asks for; answered tasks ignore f.Sort. It refuses an unknown f.Box or f.Sort.
 func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
@@ -101,7 +101,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
-	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
+	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.showPresentHolderNames(ctx, page.Items))
 }
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.

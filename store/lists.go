@@ -79,7 +79,7 @@ func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, 
 	}, err
 }
 
-func (r listRow) version() (record.ListVersion, error) {
+func (r listRow) toListVersion() (record.ListVersion, error) {
 	return record.ListVersion{
 		District: r.District, Version: r.Version, Base: r.Base, Why: r.Why, Case: r.CaseNumber,
 		By: r.BroughtBy, Published: db.Moment(r.Published),
@@ -173,7 +173,7 @@ func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersi
 	if district != "" {
 		q = q.Where("district = ?", district)
 	}
-	return db.List(q, "lists", listRow.version)
+	return db.List(q, "lists", listRow.toListVersion)
 }
 
 // List returns a version of a district's list with its items, or the newest version for "". It returns CodeList if there is none.
@@ -190,7 +190,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	if len(rows) == 0 {
 		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 没有这一版清单", district)
 	}
-	v, err := rows[len(rows)-1].version()
+	v, err := rows[len(rows)-1].toListVersion()
 	if err != nil {
 		return v, err
 	}

@@ -57,7 +57,7 @@ type outbox struct {
 }
 
 // isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
-func (o *outbox) isFiledByResidents(c caseDoc) (bool, error) {
+func (o *outbox) isProcedureOpenToResidents(c caseDoc) (bool, error) {
 	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
@@ -154,7 +154,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 			}
 		}
 		if m.Task != "" && f.c.IsEmergency() {
-			if m.Emergency, err = o.isFiledByResidents(f.c); err != nil {
+			if m.Emergency, err = o.isProcedureOpenToResidents(f.c); err != nil {
 				return err
 			}
 		}
@@ -167,7 +167,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	}
 	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
 	if told {
-		told, err = o.isFiledByResidents(f.c)
+		told, err = o.isProcedureOpenToResidents(f.c)
 	}
 	if err != nil || !told {
 		return err

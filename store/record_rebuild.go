@@ -124,7 +124,7 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 			return fmt.Errorf("drop what was published: %w", err)
 		}
 	}
-	return s.dropFullText(tx)
+	return s.clearFullTextIndex(tx)
 }
 
 // refold folds all events of a case from scratch, adds the resulting rows to w, and returns how many events it folded.

@@ -83,7 +83,7 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
-	return page, r.renameHolders(ctx, page.Items)
+	return page, r.showPresentHolderNames(ctx, page.Items)
 }
 
 // inBoardColumn selects the tasks that DueBoard counts in a column.

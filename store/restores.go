@@ -45,13 +45,13 @@ func (s *Store) RecordRestore(ctx context.Context, backedUp, now time.Time) (res
 		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil { // or the next start would record it again
 			return fmt.Errorf("forget the database instance: %w", err)
 		}
-		restore, err = recordRestore(tx, backedUp, now)
+		restore, err = advanceCountersAndMarkRestore(tx, backedUp, now)
 		return err
 	})
 	return restore, err
 }
 
-func recordRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error) {
+func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error) {
 	if backedUp.IsZero() {
 		var err error
 		if backedUp, err = readLastActivity(tx, now); err != nil {

@@ -41,7 +41,7 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 		if changed.Error != nil || changed.RowsAffected == 0 { // no row: another program was first
 			return db.ErrorOf(changed, "note the database instance")
 		}
-		restore, err = recordRestore(tx, time.Time{}, now)
+		restore, err = advanceCountersAndMarkRestore(tx, time.Time{}, now)
 		return err
 	})
 	if err != nil {

@@ -120,7 +120,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 			return err
 		}
 	}
-	return auditUnit(tx, old, row)
+	return auditUnitRows(tx, old, row)
 }
 
 // ChangeUnit renames, disables or enables a unit, audits that, and requalifies its namesakes. It refuses an unknown or merged unit.
@@ -161,7 +161,7 @@ func auditUnitChange(tx *gorm.DB, before, after record.Unit) error {
 	if err != nil {
 		return err
 	}
-	return auditUnit(tx, old, now)
+	return auditUnitRows(tx, old, now)
 }
 
 // editTree applies edit to the unit tree, adds qualifiers to equal names and stores the changed units. It keeps old names and paths
@@ -247,7 +247,7 @@ func inDistrict(column, district string) condition {
 }
 
 // auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of these has changed.
-func auditUnit(tx *gorm.DB, old, now UnitRow) error {
+func auditUnitRows(tx *gorm.DB, old, now UnitRow) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
 		d.What = "新建单位"

@@ -177,7 +177,7 @@ func (v *recount) checkClosingLeaf() {
 		}
 		return
 	}
-	if !c.totals.Signed.isAtMost(v.totals.All.minus(v.totals.castWeight())) {
+	if !c.totals.Signed.isAtMost(v.totals.All.minus(v.totals.totalCast())) {
 		v.fail(closeSigned, "截止记录 %s，多于没有表决的人", c.totals.Signed)
 	}
 	v.totals.Signed = c.totals.Signed

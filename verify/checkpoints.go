@@ -95,7 +95,7 @@ func (v *recount) checkCheckpoints() {
 // readKnownCheckpoints returns the valid ones of the checkpoints that the user obtained elsewhere, and adds a finding for each other.
 func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	if len(v.known.Checkpoints) == 0 {
-		v.skip(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
+		v.setSkipReason(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
 		return nil
 	}
 	v.begin(pointPublished)
@@ -234,7 +234,7 @@ func (v *recount) runFinalChecks() {
 	v.checkSeal()
 }
 
-func (v *recount) report() Report {
+func (v *recount) buildReport() Report {
 	h := v.head
 	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
 		Checks: v.applicableTo(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},

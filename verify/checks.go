@@ -187,7 +187,7 @@ func (c *checks) begin(codes ...string) {
 }
 
 // setSkipReason sets a check's detail to why, the reason that the check is not run. It does not change the check's state.
-func (c *checks) skip(code, why string) { c.at[code].Detail = why }
+func (c *checks) setSkipReason(code, why string) { c.at[code].Detail = why }
 
 func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }
 func (c *checks) warn(code, format string, args ...any) { c.addFinding(code, Warned, format, args) }

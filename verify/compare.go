@@ -82,7 +82,7 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 		case second.size < first.size:
 			c.fail(pointBack, "%s 已经签到第 %d 条，%s 却只有 %d 条", formatTime(first.at), first.size, formatTime(second.at), second.size)
 		case second.size > first.size:
-			c.skip(pointLonger, "只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
+			c.setSkipReason(pointLonger, "只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
 		}
 	}
 	return Comparison{Number: strings.TrimPrefix(now.origin, "gongzhi/"), Size: now.size, Root: hex.EncodeToString(now.root[:]), At: now.at, Checks: c.list}, nil

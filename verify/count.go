@@ -23,12 +23,12 @@ func saturatingAdd(a, b int64) int64 {
 	return a + b
 }
 
-func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
+func (t Totals) totalCast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
 // groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: "none", not at all; "abstainIfSigned",
 // as participants if they signed; "followMajority", for the choice that leads in heads and, if area is set, also in area.
 func (t Totals) groups(silent string, area bool) map[string]Weight {
-	agree, part := t.Yes, t.castWeight()
+	agree, part := t.Yes, t.totalCast()
 	switch silent {
 	case "abstainIfSigned":
 		part = part.plus(t.Signed)

@@ -116,7 +116,7 @@ func shortCode(digest [32]byte) string {
 // same choice, and notes the ballots' list numbers in the check's detail. Only a receipt shows that a sealed choice is the voter's.
 func (v *recount) checkReceipts() {
 	if len(v.known.Receipts) == 0 {
-		v.skip(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")
+		v.setSkipReason(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")
 		return
 	}
 	v.begin(ownBallot)

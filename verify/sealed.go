@@ -203,7 +203,7 @@ const commitmentBatch = 256
 func (v *recount) checkSealedSums() {
 	v.begin(sealedProof, sealedHeads, listCount)
 	if v.head.AreasWithheld {
-		v.skip(sealedArea, notPublic)
+		v.setSkipReason(sealedArea, notPublic)
 	} else {
 		v.begin(sealedArea)
 	}

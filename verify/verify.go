@@ -86,7 +86,7 @@ func (k Known) Verify(r io.Reader) (Report, error) {
 	if v.hasHeader {
 		v.runFinalChecks()
 	}
-	return v.report(), nil
+	return v.buildReport(), nil
 }
 
 // recount is the state of one recount. For a million voters and ballots it holds some 150 MB: the voters, the leaf hashes and times.
@@ -248,7 +248,7 @@ func (v *recount) chooseKey() {
 			v.fail(keyKnown, "文件中的公钥是 %s", h.Verifier)
 		}
 	} else {
-		v.skip(keyKnown, "没有给出公钥：只能证明文件前后一致，不能证明由谁签发")
+		v.setSkipReason(keyKnown, "没有给出公钥：只能证明文件前后一致，不能证明由谁签发")
 	}
 	verifier, err := note.NewVerifier(v.key)
 	if err != nil {

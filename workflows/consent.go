@@ -42,7 +42,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 
 	var counted *ballot.Tally
 	if c.matter.Platform != "" {
-		c.askOrganiser(consent.Certify, c.requireReadySince(resultChecked, nil))
+		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(resultChecked, nil))
 	} else if entering := c.Vote(c.voteSettings(dates)); entering {
 		counted = c.countAfterEntry()
 	}
@@ -107,7 +107,7 @@ func (c consentCase) countRollImports(ctx workflow.Context) {
 }
 
 // requirePollReadyIfNew returns requirePollReady(shown) if usesNewPath(change) is true, and otherwise an option that refuses nothing.
-func (c consentCase) requireReadySince(change string, shown *time.Time) Option {
+func (c consentCase) requirePollReadyIfNew(change string, shown *time.Time) Option {
 	if !c.usesNewPath(change) {
 		return Provided(nil)
 	}
@@ -166,7 +166,7 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 func (c consentCase) prepareRoll() {
 	checked := c.usesNewPath(rollChecked)
 	var shown time.Time
-	c.askOrganiser(consent.Roll, c.requireReadySince(rollChecked, &shown))
+	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(rollChecked, &shown))
 	for again := true; again && !c.isOver(); {
 		version := *c.rolls
 		corrected := func() bool { return *c.rolls != version }
@@ -176,7 +176,7 @@ func (c consentCase) prepareRoll() {
 			continue
 		}
 		for why := ""; ; {
-			answer := c.askOrganiser(consent.RollObjections, About(why), c.requireReadySince(rollChecked, &shown))
+			answer := c.askOrganiser(consent.RollObjections, About(why), c.requirePollReadyIfNew(rollChecked, &shown))
 			again = answer == consent.Renew
 			if answer != procedure.Submit {
 				break
@@ -271,7 +271,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 			t = c.countAndCheck(checked)
 		}
 		if t.Why != "" { // the certified result is not complete
-			c.askOrganiser(consent.Certify, About(t.Why), c.requireReadySince(resultChecked, nil))
+			c.askOrganiser(consent.Certify, About(t.Why), c.requirePollReadyIfNew(resultChecked, nil))
 			continue
 		}
 		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
@@ -361,7 +361,7 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 
 // finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
 func (c consentCase) finalizeResult() bool {
-	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requireReadySince(resultChecked, nil)) == procedure.Submit; {
+	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requirePollReadyIfNew(resultChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
 		c.writeActivity("确认结果", pollActivities.FinishPoll, &f, c.filing.Case)
 		if why = f.Why; why == "" {

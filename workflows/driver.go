@@ -64,7 +64,7 @@ func drive(root workflow.Context, carry Func, filing procedure.Filing, head int6
 		d.replay(ctx, m)
 	}
 	if len(script.Moves) == 0 {
-		d.apply(ctx, Move{At: d.now(ctx), Begin: true})
+		d.apply(ctx, Move{At: d.caseTime(ctx), Begin: true})
 	}
 	if script.Exact && (d.lastSeq() != head || d.fatalError() != nil) { // an error would end the case; a worker with the right code can go on
 		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v", filing.Case, d.lastSeq(), head, d.fatalError()))
@@ -139,7 +139,7 @@ func (d *driver) advance(ctx workflow.Context) bool {
 
 // applyInput applies a new input (a Move) to the case at the current case time, and notes that this run has made progress.
 func (d *driver) applyInput(ctx workflow.Context, m Move) {
-	m.At = d.now(ctx)
+	m.At = d.caseTime(ctx)
 	d.senders = len(d.requests)
 	d.progressed = true
 	d.apply(ctx, m)
@@ -171,4 +171,4 @@ func (d *driver) isFinished() bool {
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0
 }
 
-func (d *driver) now(ctx workflow.Context) time.Time { return d.clock.Case(workflow.Now(ctx)) }
+func (d *driver) caseTime(ctx workflow.Context) time.Time { return d.clock.Case(workflow.Now(ctx)) }

@@ -101,7 +101,7 @@ func (d *driver) firstTimer() *Timer {
 // dueTimer returns the first timer if it is due. It returns nil while a command that the API accepted before then is queued.
 func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	t := d.firstTimer()
-	if t == nil || t.Until.After(laterOf(d.now(ctx), d.due)) {
+	if t == nil || t.Until.After(laterOf(d.caseTime(ctx), d.due)) {
 		return nil
 	}
 	if slices.ContainsFunc(d.requests, func(r *request) bool { return !r.taken && r.command.At.Before(t.Until) }) {
@@ -120,11 +120,11 @@ func (d *driver) setTimer(ctx workflow.Context) {
 		}
 	}
 	d.stopTimer()
-	if first == nil || !first.Until.After(laterOf(d.now(ctx), d.due)) { // one that is due waits for a command
+	if first == nil || !first.Until.After(laterOf(d.caseTime(ctx), d.due)) { // one that is due waits for a command
 		return
 	}
 	options := workflow.AwaitOptions{
-		Timeout:      d.clock.Sleep(first.Until.Sub(d.now(ctx))),
+		Timeout:      d.clock.Sleep(first.Until.Sub(d.caseTime(ctx))),
 		TimerOptions: workflow.TimerOptions{Summary: first.why},
 	}
 	timer := &engineTimer{until: first.Until}

@@ -30,14 +30,14 @@ func (c flowCase) displayForObjections(name string, notice procedure.Posted, n f
 	return flow.Unopposed
 }
 
-func (c Case) raiseObjection(cmd procedure.Command) {
+func (c Case) recordNoticeObjection(cmd procedure.Command) {
 	o := &c.objections
 	o.Raised++
 	o.Unanswered = append(o.Unanswered, o.Raised)
 	c.emit(c.ctx, procedure.ObjectionRaised, cmd.Actor, cmd.ID, procedure.Objected{No: o.Raised, Notice: o.Notice})
 }
 
-func (c Case) replyToObjections(cmd procedure.Command) {
+func (c Case) recordObjectionReply(cmd procedure.Command) {
 	o := &c.objections
 	o.Unanswered = slices.DeleteFunc(o.Unanswered, func(no int) bool { return slices.Contains(cmd.Objections, no) })
 	c.emit(c.ctx, procedure.ObjectionAnswered, cmd.Actor, cmd.ID, procedure.Replied{Nos: cmd.Objections, Upheld: cmd.Answer == procedure.ObjectionUpheld})

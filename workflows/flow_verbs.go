@@ -36,7 +36,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 	case line.Show != nil:
 		return flow.Result{Answer: c.publishNotice(line.Name, *line.Show, values)}
 	case line.Copy != nil:
-		c.sendCopy(*line.Copy, values)
+		c.runCopyLine(*line.Copy, values)
 	case line.Wait != nil:
 		c.runWaitLine(line.Name, *line.Wait, values)
 	case line.Clock != nil:
@@ -137,7 +137,7 @@ func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) 
 	return procedure.NoAnswer
 }
 
-func (c flowCase) sendCopy(to flow.Copy, values flow.Values) {
+func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
 	if c.flow.ChoosesPeople(to.Who) {
 		for _, person := range values.Get(to.Who.At).Holders {
 			c.sendCopyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
@@ -192,7 +192,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	out := ""
 	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.isOver() && !c.isLaneCancelled(); r.N++ {
 		c.period = fmt.Sprintf("第 %d 期", r.N)
-		w := c.walk(c.beginPeriod(line, known))
+		w := c.walk(c.awaitPeriodEnd(line, known))
 		r.Known = w.Known
 		out = w.Out
 	}
@@ -202,7 +202,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 }
 
 // awaitPeriodEnd waits until the current period of an `every` line ends, and returns a registered frame for the line's body.
-func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
+func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 	f := c.frame
 	if f.restored {
 		if within := c.framesWithin(f); len(within) > 0 {

@@ -192,9 +192,9 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	case procedure.ActAmend:
 		return c.openAmendment(cmd)
 	case procedure.ActObject:
-		c.raiseObjection(cmd)
+		c.recordNoticeObjection(cmd)
 	case procedure.ActReply:
-		c.replyToObjections(cmd)
+		c.recordObjectionReply(cmd)
 	case procedure.ActSeparate:
 		c.undoJoin(cmd.Actor, cmd.ID, "")
 	case procedure.ActRedate:

@@ -16,7 +16,7 @@ func (r *round) comesAfter(o, t *task) bool {
 	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
 
-func (t *task) countUrges(day calendar.Date) int {
+func (t *task) countUrgesOnDay(day calendar.Date) int {
 	n := 0
 	for _, at := range t.urges {
 		if calendar.DateOf(at) == day {
@@ -82,7 +82,7 @@ func (c Case) urge(cmd procedure.Command) {
 		}
 		t := c.tasks[id]
 		t.urges = append(t.urges, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.countUrges(calendar.DateOf(c.now(c.ctx)))})
+		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.countUrgesOnDay(calendar.DateOf(c.now(c.ctx)))})
 	}
 }
 

@@ -50,7 +50,7 @@ func (l *lane) returnTargets(stage string) []string {
 	return append([]string{}, chain[:max(0, slices.Index(chain, stage))]...)
 }
 
-func (l *lane) isWithin(top *lane) bool {
+func (l *lane) isSelfOrDescendantOf(top *lane) bool {
 	for ; l != nil; l = l.parent {
 		if l == top {
 			return true
@@ -61,7 +61,7 @@ func (l *lane) isWithin(top *lane) bool {
 
 // openTasksOn returns the open and blocked tasks of a lane and its descendants.
 func (f *caseState) openTasksOn(l *lane) []*task {
-	return slices.DeleteFunc(f.liveTasks(), func(t *task) bool { return !t.round.lane.isWithin(l) })
+	return slices.DeleteFunc(f.liveTasks(), func(t *task) bool { return !t.round.lane.isSelfOrDescendantOf(l) })
 }
 
 // markBusy marks a lane as having work to do. A command's reply waits until no lane is busy.

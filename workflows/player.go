@@ -255,7 +255,7 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 
 // sleep registers a timer for l at until, labelled why. It blocks until a move fires it (fired), wake is true or the script ends.
 func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
-	t := &Timer{Lane: l.name, Until: until, Watches: !l.isWithin(p.kase.lane), why: why}
+	t := &Timer{Lane: l.name, Until: until, Watches: !l.isSelfOrDescendantOf(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
 	p.blocked.Timers = slices.DeleteFunc(p.blocked.Timers, func(o *Timer) bool { return o == t })

@@ -122,7 +122,7 @@ func (c purchaseCase) runTender() bool {
 	if c.matter.Lots > 0 {
 		return c.publisher.User != ""
 	}
-	if !c.awaitOffers() || c.decideUnlessOverruled(purchase.Opening, DueOn(c.notBeforeToday(c.matter.Open))) == procedure.NoAnswer {
+	if !c.awaitOffers() || c.decideUnlessOverruled(purchase.Opening, DueOn(c.laterOfTodayAnd(c.matter.Open))) == procedure.NoAnswer {
 		return false
 	}
 	if !c.matter.Enough || c.decideUnlessOverruled(purchase.Evaluation) == procedure.NoAnswer {
@@ -153,7 +153,7 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 
 const depositsOfEveryRound = "deposits are returned in every round"
 
-func (c purchaseCase) notBeforeToday(d calendar.Date) calendar.Date {
+func (c purchaseCase) laterOfTodayAnd(d calendar.Date) calendar.Date {
 	if today := c.today(); d.Before(today) {
 		return today
 	}
@@ -180,7 +180,7 @@ func (c purchaseCase) runInvitationStage() {
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
-	if c.decideUnlessOverruled(purchase.Invitation, DueOn(c.notBeforeToday(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
+	if c.decideUnlessOverruled(purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
 		c.postNotice(purchase.NoticeStart)
 		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource
 	}

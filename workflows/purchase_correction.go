@@ -33,5 +33,5 @@ func (c purchaseCase) dueByContract() []Option {
 	if c.matter.PayBy.IsZero() {
 		return nil
 	}
-	return []Option{DueOn(c.notBeforeToday(c.matter.PayBy))}
+	return []Option{DueOn(c.laterOfTodayAnd(c.matter.PayBy))}
 }

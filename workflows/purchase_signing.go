@@ -46,7 +46,7 @@ func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Opt
 	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
-	return []Option{DueOn(c.notBeforeToday(c.deadlineFrom(day.Start(), s.Title, period).Day))}
+	return []Option{DueOn(c.laterOfTodayAnd(c.deadlineFrom(day.Start(), s.Title, period).Day))}
 }
 
 // challengeDeadline returns the end of the period for challenging the result, counted from the end of a result notice that begins now.

@@ -38,7 +38,7 @@ func (r *round) countVotes() voteCount {
 
 func (v voteCount) hasTooFewSeats() bool { return v.seats < v.needed }
 
-func (v voteCount) hasPassed() bool { return v.yes >= v.needed }
+func (v voteCount) hasEnoughYesVotes() bool { return v.yes >= v.needed }
 
 // hasFailed reports whether so many have objected that the quorum can no longer be reached. Too few seats are no failure.
 func (v voteCount) hasFailed() bool { return !v.hasTooFewSeats() && v.seats-v.no < v.needed }
@@ -48,7 +48,7 @@ func (r *round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum
 // isResultCertain reports whether no further answer can change the result of a round with a quorum.
 func (r *round) isResultCertain() bool {
 	v := r.countVotes()
-	return v.hasPassed() || v.hasFailed()
+	return v.hasEnoughYesVotes() || v.hasFailed()
 }
 
 // concludeCount sets r.text to the tally, and r.answer to the first agreeing answer if the quorum is met, to Silent if the count is
@@ -58,7 +58,7 @@ func (r *round) concludeCount() {
 	switch {
 	case r.answer == procedure.Return || r.isCancelled() && !r.isResultCertain():
 		return
-	case v.hasPassed():
+	case v.hasEnoughYesVotes():
 		r.answer = r.tasks[slices.IndexFunc(r.tasks, func(t *task) bool {
 			return t.added == "" && t.state == taskDone && t.answer != procedure.Object
 		})].answer

@@ -82,7 +82,7 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 	}
 	if n := len(t.urges); n > 0 {
 		u.Urged = t.urges[n-1]
-		u.Nudges = t.countUrges(calendar.DateOf(u.Urged))
+		u.Nudges = t.countUrgesOnDay(calendar.DateOf(u.Urged))
 	}
 	return u
 }

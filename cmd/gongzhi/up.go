@@ -75,7 +75,7 @@ func (u *up) run(c *cobra.Command) error {
 	}
 	logTo := c.ErrOrStderr()
 	if u.log != "" {
-		file, err := openLog(u.log)
+		file, err := openLogForAppend(u.log)
 		if err != nil {
 			return fmt.Errorf("--log：%w", err)
 		}
@@ -107,7 +107,7 @@ func (u *up) run(c *cobra.Command) error {
 	return errors.Join(a.Run(ctx), stopEngine(false))
 }
 
-func openLog(name string) (*os.File, error) {
+func openLogForAppend(name string) (*os.File, error) {
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err e
 }
 
 func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error {
-	who, err := s.currentPrincipal(ctx, a.By)
+	who, err := s.principalInActorPost(ctx, a.By)
 	if err != nil {
 		return err
 	}

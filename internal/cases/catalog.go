@@ -102,7 +102,7 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 		return nil, err
 	}
 	c.Findings = append(c.Findings, vacant...)
-	if err := s.planRecusals(ctx, kind, who, c.Plan); err != nil {
+	if err := s.showSubstitutesInPlan(ctx, kind, who, c.Plan); err != nil {
 		return nil, err
 	}
 	c.OK = !slices.ContainsFunc(c.Findings, IsBlocking)

@@ -20,7 +20,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 		return nil, err
 	}
 	if signer := m.signerForTask(t); signer != nil {
-		if form, _, err = s.withStoredHidden(ctx, m, t, form); err != nil {
+		if form, _, err = s.restoreHiddenFields(ctx, m, t, form); err != nil {
 			return nil, err
 		}
 		m.who = signer
@@ -227,14 +227,14 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	}
 	c, err := s.checkCorrectedForm(ctx, m, t, form)
 	if err == nil && !c.check.OK {
-		err = cmp.Or(m.unresolvedRefusal(t, c.check), blockedFilingError(c.check))
+		err = cmp.Or(m.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
 	}
 	return c, err
 }
 
 // refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check, and returns it, so
 // that one cause always gets the same message. It returns nil if there is none, or if the stage's Decides is false.
-func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
+func (m Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
 		return nil
 	}
@@ -264,7 +264,7 @@ func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, 
 		return c.warnings, err
 	}
 	if stage.Decides { // it accepts the application as it was filed
-		return nil, m.unresolvedRefusal(t, c.check)
+		return nil, m.refusalMatchingFinding(t, c.check)
 	}
 	return nil, blockedFilingError(c.check)
 }

@@ -96,7 +96,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 		if err != nil {
 			return nil, err
 		}
-		s.announceEndingChildren(d.Actions, d.Family.Children, events)
+		s.addEndingChildrenToHints(d.Actions, d.Family.Children, events)
 	}
 	if add := s.extension(m.proc).Detail; add != nil {
 		if err := add(ctx, &d); err != nil {
@@ -180,7 +180,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if hidesSupplier {
 			e = eventWithoutSupplier(e)
 		}
-		if e, err = eventWithout(e, hidden); err != nil {
+		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
 		}
 		line := EventView{Event: e}

@@ -56,7 +56,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Ca
 		return c, err
 	}
 	for _, e := range events {
-		if e, err = eventWithout(e, c.Hidden); err != nil {
+		if e, err = redactEvent(e, c.Hidden); err != nil {
 			return c, err
 		}
 		c.Events = append(c.Events, e)

@@ -72,7 +72,7 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 	if x.hidesSupplier {
 		e = eventWithoutSupplier(e)
 	}
-	return eventWithout(e, x.hidden)
+	return redactEvent(e, x.hidden)
 }
 
 // exporterNames returns the names of the posts that may read every private field of the case.

@@ -73,7 +73,7 @@ func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks
 		for _, answer := range unheard {
 			all[t.ID][answer] = Blocker{Why: errNoContact}
 		}
-		if err := s.blockUnanswered(ctx, p, t, all[t.ID]); err != nil {
+		if err := s.blockIfObjectionsOpen(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
 		}
 		if err := s.blockDisconnected(ctx, p, t, all[t.ID]); err != nil {

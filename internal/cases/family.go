@@ -45,7 +45,7 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
 		return record.Command{}, procedure.Conflictf("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
-	who, err := s.currentPrincipal(ctx, o.By)
+	who, err := s.principalInActorPost(ctx, o.By)
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -79,7 +79,7 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 
 // principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in the successor
 // unit). It refuses if the user does not hold that post today, or only deputises for its holder.
-func (s *Service) currentPrincipal(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
+func (s *Service) principalInActorPost(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -134,7 +134,7 @@ func (s *Service) prefilledFields(ctx context.Context, parent string, o procedur
 }
 
 // addEndingChildrenToHints appends, in place, to Next of the withdraw and terminate actions the children that would end with the case.
-func (s *Service) announceEndingChildren(actions []ActionView, children []record.Case, events []procedure.Event) {
+func (s *Service) addEndingChildrenToHints(actions []ActionView, children []record.Case, events []procedure.Event) {
 	var titles []string
 	sealable := ""
 	for _, e := range events {

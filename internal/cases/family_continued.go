@@ -42,7 +42,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if err != nil {
 		return err
 	}
-	who, err := s.currentPrincipal(ctx, cmp.Or(r.By, answer.Actor))
+	who, err := s.principalInActorPost(ctx, cmp.Or(r.By, answer.Actor))
 	if err != nil {
 		return err
 	}

@@ -33,10 +33,10 @@ func childPrefill(t record.Task) *procedure.Prefill {
 // checkChildForm merges typed with the parent's prefill, and returns this child form and its check as a filing by the actor by.
 func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
 	opens := childPrefill(t)
-	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which currentPrincipal would refuse
+	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which principalInActorPost would refuse
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
-		if who, err = s.currentPrincipal(ctx, by); err != nil {
+		if who, err = s.principalInActorPost(ctx, by); err != nil {
 			return nil, procedure.Check{}, err
 		}
 	}

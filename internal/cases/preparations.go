@@ -84,7 +84,7 @@ func findPreparation(list []record.Preparation, err error, id string) (record.Pr
 	return list[i], nil
 }
 
-func (s *Service) readablePreparation(ctx context.Context, id string) (record.Preparation, error) {
+func (s *Service) findReadablePreparation(ctx context.Context, id string) (record.Preparation, error) {
 	list, err := s.readablePreparations(ctx)
 	return findPreparation(list, err, id)
 }
@@ -110,7 +110,7 @@ func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*P
 
 // Preparation returns a preparation that the user has written, or that waits for the user to submit it.
 func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView, error) {
-	p, err := s.readablePreparation(ctx, id)
+	p, err := s.findReadablePreparation(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +151,7 @@ func (s *Service) IsPreparationFile(ctx context.Context, id string) (bool, error
 
 // WithdrawPreparation deletes a preparation. It refuses unless the user wrote it and it has not been submitted.
 func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
-	p, err := s.readablePreparation(ctx, id)
+	p, err := s.findReadablePreparation(ctx, id)
 	switch {
 	case err != nil:
 		return err
@@ -171,7 +171,7 @@ func errSubmitted(p record.Preparation) error {
 // ReturnPreparation sends a waiting preparation back to its author. It refuses an empty reason, and a user who could not submit it.
 func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) error {
 	who := access.From(ctx)
-	p, err := s.readablePreparation(ctx, id)
+	p, err := s.findReadablePreparation(ctx, id)
 	reason = strings.TrimSpace(reason)
 	switch {
 	case err != nil:

@@ -101,7 +101,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 		}
 		v.UI = filled.UI
 	}
-	if p, err := s.readablePreparation(ctx, preparationID(task)); err == nil && p.State != record.PreparationSubmitted {
+	if p, err := s.findReadablePreparation(ctx, preparationID(task)); err == nil && p.State != record.PreparationSubmitted {
 		v.Preparation, err = s.preparationView(ctx, p)
 		return d, err
 	} else if err != nil && procedure.AsError(err) == nil {
@@ -112,7 +112,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 
 // restoreHiddenFields returns form with the case's stored values in the fields that the user may not read, and those fields' names.
 // If t files a child case, it returns form unchanged and no names.
-func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
+func (s *Service) restoreHiddenFields(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
 	if childPrefill(t) != nil {
 		return form, nil, nil
 	}
@@ -144,7 +144,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		Title:   t.CaseTitle + "：" + t.Title,
 		Content: record.PreparedContent{Answer: b.Answer, Opinion: b.Opinion, Files: b.Files, ReturnTo: b.ReturnTo, Mode: b.Mode, Disputed: b.Disputed}}
 	sent := b.Form
-	if b.Form, p.Content.Hidden, err = s.withStoredHidden(ctx, m, t, sent); err != nil {
+	if b.Form, p.Content.Hidden, err = s.restoreHiddenFields(ctx, m, t, sent); err != nil {
 		return nil, err
 	}
 	if p.Content.Form, err = omitMembers(sent, p.Content.Hidden); err != nil {
@@ -172,7 +172,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 // loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or nil. It adds to the
 // prepared form the stored values of the fields that the assistant could not read and the user can.
 func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
-	p, err := s.readablePreparation(ctx, preparationID(t.ID))
+	p, err := s.findReadablePreparation(ctx, preparationID(t.ID))
 	if procedure.AsError(err) != nil || err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "") {
 		return nil, nil
 	}
@@ -199,7 +199,7 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Tas
 // creditPreparer records the author of the preparation ref in c's actor, and returns the preparation. It refuses if c does not
 // answer the preparation's task, or if the preparation has changed since ref.Version.
 func (s *Service) creditPreparer(ctx context.Context, c *procedure.Command, ref PreparationRef) (record.Preparation, error) {
-	p, err := s.readablePreparation(ctx, ref.ID)
+	p, err := s.findReadablePreparation(ctx, ref.ID)
 	switch {
 	case err != nil:
 		return p, err

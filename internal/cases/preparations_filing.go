@@ -87,7 +87,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	}
 	p := record.Preparation{ID: rand.Text(), Unit: who.Actor.Unit, Role: who.Actor.Role, Kind: in.Kind, Content: record.PreparedContent{Form: in.Form, Files: in.Files}}
 	if in.Replaces != nil {
-		old, err := s.readablePreparation(ctx, in.Replaces.ID)
+		old, err := s.findReadablePreparation(ctx, in.Replaces.ID)
 		switch {
 		case err != nil:
 			return nil, err

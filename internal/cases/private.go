@@ -214,7 +214,7 @@ func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) 
 
 // redactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form. If fields is
 // empty, it returns e unchanged, with its hashes.
-func eventWithout(e procedure.Event, fields []string) (procedure.Event, error) {
+func redactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
 	if len(fields) == 0 {
 		return e, nil
 	}

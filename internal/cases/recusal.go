@@ -59,13 +59,13 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
 	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
-		r.Parties = append(r.Parties, m.communityAuthors()...)
+		r.Parties = append(r.Parties, m.communityAnswerers()...)
 	}
 	return r
 }
 
 // communityAnswerers returns, as parties, all who answered a task for a community. Even after leaving, they may not judge its election.
-func (m Loaded) communityAuthors() (parties []procedure.Party) {
+func (m Loaded) communityAnswerers() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
 		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
 			parties = append(parties, answerersAsParties(t)...)

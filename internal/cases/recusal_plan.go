@@ -8,7 +8,7 @@ import (
 )
 
 // showSubstitutesInPlan edits a filing's timetable in place: a holder who would be recused as the applicant is replaced by the substitute.
-func (s *Service) planRecusals(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
+func (s *Service) showSubstitutesInPlan(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
 	p, _ := s.Procedure(kind)
 	unit, today := who.Actor.Unit, s.Clock.Today()
 	for _, step := range plan {

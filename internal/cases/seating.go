@@ -156,7 +156,7 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		seating := s.newSeating(m, t.Stage, staffing)
 		switch {
 		case t.Holder.IsMissing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
-			seats, err = s.assignNewHolders(ctx, m, seating, t)
+			seats, err = s.planNewAssignments(ctx, m, seating, t)
 		case t.Unfinished():
 			seats, err = m.planReassignment(ctx, seating, t, substitutes)
 		}
@@ -193,7 +193,7 @@ func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool
 }
 
 // planNewAssignments returns assignments for the holders of t's stage who have no task in its open round; nil unless its seat can grow.
-func (s *Service) assignNewHolders(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+func (s *Service) planNewAssignments(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	seated, open := m.postsInRound(t)
 	if !open || !stage.Seat.CanGrow() {

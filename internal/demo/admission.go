@@ -31,7 +31,7 @@ type player struct {
 // and one runs from filing to expiry. The error lists every date or state that differs from what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	err := runSteps(p.expectProhibitedWorkRefused, p.fileAndAcceptAdmission, p.playHearings, p.playDecision, p.publishAdmission, p.playHandover, p.playUntilExpiry)
+	err := runSteps(p.expectProhibitedWorkRefused, p.fileAndAcceptAdmission, p.playStreetAndCommunityHearings, p.playJointReviewAndDecision, p.publishAdmission, p.playHandover, p.playUntilAdmittedWorkExpires)
 	return errors.Join(append(p.mismatches, err)...)
 }
 

@@ -108,7 +108,7 @@ func (p *player) playOwnProcedure() error {
 		p.expectClockEndStep("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
 		p.advanceStep("2026-12-01 00:01"),
 		func() error { return p.expectResult("结果", "街道已同意") },
-		p.verifyEventLog)
+		p.expectEventLogIntact)
 }
 
 // makeRoomLoan turns the template into 活动场地借用, with a deliberate flaw: the first answer skips the new approval stage.

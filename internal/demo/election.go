@@ -137,7 +137,7 @@ type electionBoard struct {
 	}
 }
 
-func (r *communityElection) getBoard() (b electionBoard, err error) {
+func (r *communityElection) getElectionPage() (b electionBoard, err error) {
 	err = r.get(r.organiser, "/elections/"+r.number, &b)
 	return b, err
 }
@@ -188,7 +188,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 // startElection checks the election's schedule, declines the Party election, and publishes the audit.
 func (r *communityElection) startElection() error {
 	r.logf("%s：选举日定在 %s，编号 %s", r.name, r.form.Day, r.number)
-	b, err := r.getBoard()
+	b, err := r.getElectionPage()
 	if err != nil {
 		return err
 	}
@@ -296,7 +296,7 @@ func (r *communityElection) holdCandidatesMeeting() error {
 // a wrong number, and then corrects it.
 func (r *communityElection) countBallot() error {
 	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
-		b, err := r.getBoard()
+		b, err := r.getElectionPage()
 		return len(b.Ballots) == r.ballot, err
 	})
 	if err != nil {
@@ -332,7 +332,7 @@ func (r *communityElection) countBallot() error {
 	if err := r.answer(r.witness, election.Witnessing.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	b, err := r.getBoard()
+	b, err := r.getElectionPage()
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 	for _, s := range templateSamples() {
 		w := p.newWalk(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
-		if err := runSteps(w.fileCase, w.playToEnd, p.verifyEventLog); err != nil {
+		if err := runSteps(w.fileCase, w.playToEnd, p.expectEventLogIntact); err != nil {
 			return errors.Join(append(p.mismatches, fmt.Errorf("%s：%w", w.def.Name, err))...)
 		}
 	}
@@ -203,7 +203,7 @@ func (w *walk) attachTitled(login, title string) (string, error) {
 }
 
 // fetchAndAnswerNext fetches the case, and answers its next open task on the path, if there is one.
-func (w *walk) answerOne() error {
+func (w *walk) fetchAndAnswerNext() error {
 	d, err := w.getCase()
 	if err != nil {
 		return err
@@ -295,7 +295,7 @@ func (a *agenda) planTemplateCases() {
 		if !early {
 			a.planInWeek(lastWeek, w.fileCase)
 			if i%2 == 1 || s.template == "fund" || s.template == "transfer" {
-				a.planInWeek(lastWeek, w.answerOne)
+				a.planInWeek(lastWeek, w.fetchAndAnswerNext)
 			}
 			continue
 		}

@@ -70,7 +70,7 @@ func (b *buyer) recordWork(part int, day calendar.Date) error {
 }
 
 // acceptMilestone records the acceptance of milestone number part in the ledger, then in the case. bad names a failing item, or is "".
-func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
+func (b *buyer) acceptMilestone(part int, day calendar.Date, bad string) error {
 	a := contracts.Acceptance{Milestone: part, Day: day, Asked: 40, Satisfied: 38, Opinion: "送餐准时，助浴预约不便",
 		Group: []string{"示例-金经办", "示例-陶主任"}}
 	for i, item := range b.contract.Stages[part-1].Items {
@@ -93,7 +93,7 @@ func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
 }
 
 // payMilestone checks that milestone number part must be paid by the date last and that one fen too much is refused, then pays it on day.
-func (b *buyer) payPart(part int, day calendar.Date, last string) error {
+func (b *buyer) payMilestone(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)
 	p := contracts.Payment{Milestone: part, Fen: s.Accepted + 1, Day: day, Voucher: fmt.Sprintf("WTL-%d", part)}

@@ -24,21 +24,21 @@ func (b *buyer) playService() error {
 		if err := b.recordWork(i+1, today); err != nil {
 			return err
 		}
-		if err := b.acceptPart(i+1, today, bad); err != nil {
+		if err := b.acceptMilestone(i+1, today, bad); err != nil {
 			return err
 		}
 		if part.bad {
 			if err := b.answer(buyerLogin, purchase.Rectify.Name, procedure.Submit, "补足 12 次助浴。"); err != nil {
 				return err
 			}
-			if err := b.acceptPart(i+1, today, ""); err != nil {
+			if err := b.acceptMilestone(i+1, today, ""); err != nil {
 				return err
 			}
 		}
 		if err := b.expectDueDay(purchase.Payment.Name, "支付的最后一天", part.pay); err != nil {
 			return err
 		}
-		if err := b.payPart(i+1, today, part.pay); err != nil {
+		if err := b.payMilestone(i+1, today, part.pay); err != nil {
 			return err
 		}
 		if err := b.answerAndAttach(buyerLogin, purchase.Payment.Name, procedure.Paid, ""); err != nil {
@@ -56,5 +56,5 @@ func (b *buyer) evaluateAndArchive() error {
 		func() error {
 			return b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档")
 		},
-		b.verifyEventLog)
+		b.expectEventLogIntact)
 }

@@ -101,7 +101,7 @@ func (p *player) playBrokenLampReport() error {
 			p.expect("结果", f.Sentence, "已答复居民，回访：满意。")
 			return err
 		},
-		p.verifyEventLog)
+		p.expectEventLogIntact)
 }
 
 // expectDueDayStep returns a step that checks that a stage's task is due on day. what labels the check in the output.

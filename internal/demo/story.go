@@ -48,7 +48,7 @@ func (p *player) fileAndAcceptAdmission() (err error) {
 	return p.answer("office.qian", "formal-review", procedure.Accept, "")
 }
 
-func (p *player) playHearings() error {
+func (p *player) playStreetAndCommunityHearings() error {
 	d, err := p.getCase()
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func (p *player) playHearings() error {
 		p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位", directors[4]))
 }
 
-func (p *player) playDecision() error {
+func (p *player) playJointReviewAndDecision() error {
 	return runSteps(
 		p.advanceStep("2026-09-18 10:00"),
 		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"),
@@ -136,7 +136,7 @@ func (p *player) expectStateStep(what string, want procedure.CaseState) func() e
 	}
 }
 
-func (p *player) playUntilExpiry() error {
+func (p *player) playUntilAdmittedWorkExpires() error {
 	for _, month := range []string{"2026-11-20 10:00", "2026-12-18 10:00"} {
 		if err := p.advanceTo(month); err != nil {
 			return err
@@ -168,10 +168,10 @@ func (p *player) playUntilExpiry() error {
 	}
 	p.expect("退出后的清单版本", v.Version, nextListVersion(before))
 	p.expect("退出后的清单项数", len(v.Items), len(before.Items)-1)
-	return p.verifyEventLog()
+	return p.expectEventLogIntact()
 }
 
-func (p *player) verifyEventLog() error {
+func (p *player) expectEventLogIntact() error {
 	var v struct {
 		OK     bool  `json:"ok"`
 		Events int64 `json:"events"`

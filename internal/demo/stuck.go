@@ -36,10 +36,10 @@ func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	}
 	s.tag = now.Format("0102-150405")
 	defer func() { err = errors.Join(append(s.mismatches, err, s.removeFaults())...) }()
-	return runSteps(s.makeSlowIncidents, s.makeOverdueTask, s.makeImmediateIncidents, s.breakProgram, s.repairAll, s.expectNoneListed, s.verifyEventLogs, s.withdrawOpenCases)
+	return runSteps(s.makeSlowIncidents, s.makeOverdueIncident, s.makeImmediateIncidents, s.breakProgram, s.repairAll, s.expectNoneListed, s.expectEventLogsIntact, s.withdrawOpenCases)
 }
 
-func (s *incidentStory) advanceBy(d time.Duration) error {
+func (s *incidentStory) advanceClockBy(d time.Duration) error {
 	now, err := s.now()
 	if err != nil {
 		return err

@@ -44,18 +44,18 @@ func (s *incidentStory) repairAll() error {
 			quiet = quiet && t.Missing != nil
 		}
 		// The SMS must have been sent; the absence of a failure is not enough.
-		if sent, err := s.isSMSSent(); err != nil || !sent {
+		if sent, err := s.isUndeliveredSMSNowSent(); err != nil || !sent {
 			return "短信还没有发出", err
 		}
 		if len(left) > 0 && quiet && !waited {
 			waited = true
-			return strings.Join(left, "；"), s.advanceBy(2 * time.Minute)
+			return strings.Join(left, "；"), s.advanceClockBy(2 * time.Minute)
 		}
 		return strings.Join(left, "；"), nil
 	})
 }
 
-func (s *incidentStory) isSMSSent() (bool, error) {
+func (s *incidentStory) isUndeliveredSMSNowSent() (bool, error) {
 	t := s.incidents[slices.IndexFunc(s.incidents, func(t *stagedIncident) bool { return t.kind == "undelivered" })]
 	type delivery struct{ Channel, State string }
 	var page struct{ Items []delivery }
@@ -173,7 +173,7 @@ func (s *incidentStory) expectNoneListed() error {
 	return nil
 }
 
-func (s *incidentStory) verifyEventLogs() error {
+func (s *incidentStory) expectEventLogsIntact() error {
 	broken, whole := 0, 0
 	for _, t := range s.incidents {
 		if t.number == "" {

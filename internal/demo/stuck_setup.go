@@ -55,7 +55,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 		if found, err := s.findIncident(s.incidents[len(s.incidents)-1]); err != nil || found {
 			return err
 		}
-		if err := s.advanceBy(24 * time.Hour); err != nil {
+		if err := s.advanceClockBy(24 * time.Hour); err != nil {
 			return err
 		}
 	}
@@ -89,7 +89,7 @@ func (s *incidentStory) loseVote(v *vote) error {
 	return nil
 }
 
-func (s *incidentStory) makeOverdueTask() error {
+func (s *incidentStory) makeOverdueIncident() error {
 	late, err := s.fileApplication("超期未办", "0201")
 	if err != nil {
 		return err
@@ -296,7 +296,7 @@ func (s *incidentStory) breakProgram() error {
 			return err
 		}
 	}
-	if err := s.advanceBy(time.Minute); err != nil { // this wakes every open case, which then needs a worker
+	if err := s.advanceClockBy(time.Minute); err != nil { // this wakes every open case, which then needs a worker
 		return err
 	}
 	s.logf("一个检测失败，办理程序全部停止（演示故障）：此后由接口程序自己检测")

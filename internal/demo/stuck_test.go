@@ -44,7 +44,7 @@ func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	require.ErrorContains(t, err, "overdue 1")
 	require.NoError(t, nothing.expectNoneListed())
 	require.Empty(t, nothing.mismatches)
-	require.NoError(t, nothing.verifyEventLogs())
+	require.NoError(t, nothing.expectEventLogsIntact())
 	require.Len(t, nothing.mismatches, 1)
 
 	one := listing(t, `{"id":"i","kind_title":"超期未办","sentence":{"text":"还没有办"}}`)

@@ -176,13 +176,13 @@ func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (e
 
 // publishFresh fsyncs the temporary file and atomically renames it to the data file.
 func (d dataFile) publishFresh() error {
-	if err := syncPath(d.temporaryPath()); err != nil {
+	if err := fsyncPath(d.temporaryPath()); err != nil {
 		return err
 	}
 	if err := os.Rename(d.temporaryPath(), d.path()); err != nil {
 		return err
 	}
-	return syncPath(d.dir)
+	return fsyncPath(d.dir)
 }
 
 type stamp struct{ hash, version string }
@@ -261,7 +261,7 @@ func globQuote(path string) string {
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(path)
 }
 
-func syncPath(path string) error {
+func fsyncPath(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err

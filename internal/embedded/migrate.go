@@ -139,7 +139,7 @@ func (d dataFile) dropLog() error {
 			return err
 		}
 	}
-	return syncPath(d.dir)
+	return fsyncPath(d.dir)
 }
 
 // backUpOld hard-links the data file as temporal.db.<hash>.bak, or copies it if linking fails. hash identifies the old schema.
@@ -152,7 +152,7 @@ func (d dataFile) backUpOld(hash string) error {
 		}
 		err := os.Link(d.path(), name)
 		if err == nil {
-			return syncPath(d.dir)
+			return fsyncPath(d.dir)
 		}
 		if !errors.Is(err, fs.ErrExist) {
 			if _, err := os.Stat(name); err == nil {

@@ -49,7 +49,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 		return newError(CodeNotReady, err, "引擎未能在限定时间内就绪")
 	}
 	for name, retention := range namespaces {
-		if err := setRetention(ctx, conn, name, retention); err != nil {
+		if err := setNamespaceRetention(ctx, conn, name, retention); err != nil {
 			return newError(CodeNotReady, err, "无法读取或设置命名空间 %s", name)
 		}
 	}
@@ -76,7 +76,7 @@ func waitUntilHealthy(ctx context.Context, conn *grpc.ClientConn) error {
 	}
 }
 
-func setRetention(ctx context.Context, conn *grpc.ClientConn, name string, retention time.Duration) error {
+func setNamespaceRetention(ctx context.Context, conn *grpc.ClientConn, name string, retention time.Duration) error {
 	frontend := workflowservice.NewWorkflowServiceClient(conn)
 	have, err := frontend.DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: name})
 	if err != nil {

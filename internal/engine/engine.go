@@ -48,7 +48,7 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	for {
 		receipt, err := e.sendOnce(ctx, c)
-		if !errors.Is(err, errBetweenRuns) && !hasErrorType(err, record.CodeContinuing) {
+		if !errors.Is(err, errBetweenRuns) && !isApplicationErrorOfType(err, record.CodeContinuing) {
 			return receipt, err
 		}
 		select {
@@ -59,7 +59,7 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 	}
 }
 
-func hasErrorType(err error, kind string) bool {
+func isApplicationErrorOfType(err error, kind string) bool {
 	app, is := errors.AsType[*temporal.ApplicationError](err)
 	return is && app.Type() == kind
 }
@@ -77,7 +77,7 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if isNotFound(err) || hasErrorType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
+	if isNotFound(err) || isApplicationErrorOfType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {

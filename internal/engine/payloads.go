@@ -56,7 +56,7 @@ func visitPayloads(ctx context.Context, e *historypb.HistoryEvent, f func(*commo
 	return proxy.VisitPayloads(ctx, e, proxy.VisitPayloadsOptions{SkipSearchAttributes: true, Visitor: visitor})
 }
 
-func isEventReadable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
+func areAllPayloadsReadable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
 	all := true
 	err := visitPayloads(ctx, e, func(p *commonpb.Payload) { all = all && isPayloadReadable(data, p) })
 	return all, err

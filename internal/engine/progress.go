@@ -50,7 +50,7 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 				return record.Progress{Damaged: true}, nil
 			}
 			next = e.GetEventId() - 1
-			if ok, err := isEventReadable(ctx, m.data, e); err != nil || !ok {
+			if ok, err := areAllPayloadsReadable(ctx, m.data, e); err != nil || !ok {
 				return record.Progress{Damaged: err == nil}, err
 			}
 			if p.Reached {

@@ -37,19 +37,19 @@ var (
 )
 
 // foldedBareName returns text after FoldName, without a trailing remark in brackets and without the demo prefix 示例.
-func nameWithoutDemoPrefix(text string) string {
+func foldedBareName(text string) string {
 	name, _ := SplitRemark(text)
 	return strings.TrimPrefix(FoldName(name), strings.TrimSuffix(demoPrefix, "-"))
 }
 
 // IsDescription reports whether a name cell holds a note such as 长期无人 or 装修中, and not a person's or organisation's name.
 func IsDescription(text string) bool {
-	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(nameWithoutDemoPrefix(text))
+	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(foldedBareName(text))
 }
 
 // LooksLikeName reports whether a text looks like a Han name: two to four characters that begin with a surname and are no description.
 func LooksLikeName(text string) bool {
-	name := nameWithoutDemoPrefix(text)
+	name := foldedBareName(text)
 	first, size := utf8.DecodeRuneInString(name)
 	length := utf8.RuneCountInString(name)
 	if length < 2 || length > 4 || !isHan(first) {
@@ -72,7 +72,7 @@ func MayBeName(text string) bool {
 	if LooksLikeName(text) {
 		return true
 	}
-	name := nameWithoutDemoPrefix(text)
+	name := foldedBareName(text)
 	first, _ := utf8.DecodeRuneInString(name)
 	last, _ := utf8.DecodeLastRuneInString(name)
 	return !IsDescription(text) && (!isHan(first) || !isHan(last) || strings.ContainsRune(heavenlyStems, last) || len(name) == len("王") || name != BareName(text) || strings.ContainsFunc(text, isNameSeparator) ||

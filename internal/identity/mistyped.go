@@ -54,7 +54,7 @@ func (c *comparison) compareMistyped(mentions []int) {
 		}
 		for _, j := range mentions {
 			other := c.mentions[j].Number
-			if c.find(i) != c.find(j) && len(other.full) == places && countDifferences(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
+			if c.find(i) != c.find(j) && len(other.full) == places && countDifferingBytes(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
 				c.join(i, j)
 				break
 			}
@@ -62,7 +62,7 @@ func (c *comparison) compareMistyped(mentions []int) {
 	}
 }
 
-func countDifferences(a, b string) (n int) {
+func countDifferingBytes(a, b string) (n int) {
 	for i := range len(a) {
 		if a[i] != b[i] {
 			n++

@@ -79,7 +79,7 @@ func (r *Runner) Start(list ...Job) (stop func()) {
 		s := &state{Job: job}
 		r.started = append(r.started, s)
 		running.Go(func() {
-			defer r.forget(s)
+			defer r.removeStatus(s)
 			if job.AtStart {
 				r.runOnce(ctx, s)
 			}
@@ -92,7 +92,7 @@ func (r *Runner) Start(list ...Job) (stop func()) {
 	}
 }
 
-func (r *Runner) forget(s *state) {
+func (r *Runner) removeStatus(s *state) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.started = slices.DeleteFunc(r.started, func(other *state) bool { return other == s })

@@ -64,7 +64,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		if overdue.N > 0 {
 			by = "超期 " + overdue.String()
 		}
-		f := newFinding(item)
+		f := newItemFinding(item)
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
 		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
 			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeLastRead(item, now)))
@@ -74,7 +74,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 }
 
 // newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
-func newFinding(item awaited.Item) Finding {
+func newItemFinding(item awaited.Item) Finding {
 	return Finding{
 		Cause: item.Cause, Since: item.Due, Court: describeHolder(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
 		Facts: map[string]string{"task": item.Task, "stage": item.Stage},

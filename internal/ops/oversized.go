@@ -64,7 +64,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 		}
 		in, _, err := d.Inspector.Inside(ctx, size.Case)
 		if err == nil && in.Long() {
-			err = add(size.Case, size.Case, describeLongRun(size.Case, in))
+			err = add(size.Case, size.Case, describeLongHistory(size.Case, in))
 		}
 		if err != nil {
 			return nil, err
@@ -73,7 +73,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	return found, nil
 }
 
-func describeLongRun(number string, in record.Inside) string {
+func describeLongHistory(number string, in record.Inside) string {
 	return fmt.Sprintf("办件 %s 在流程引擎里的历史已有 %d 条、%d MB，到了引擎的上限就不能再办。请「校正」：历史从头算起，待办和期限不变。",
 		number, in.Events, in.Bytes>>20)
 }

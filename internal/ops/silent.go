@@ -41,7 +41,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 
 // newSilenceFinding returns the finding for an item that is past its expected day. days counts the working days since it began.
 func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
-	f := newFinding(item)
+	f := newItemFinding(item)
 	f.Since = item.Since
 	lasted := fmt.Sprintf("已 %d 个工作日", days)
 	before, after := "等 ", ""

@@ -51,7 +51,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
-			failed = append(failed, newDetectorFailure(d.Kind(), err, now))
+			failed = append(failed, newDetectorFailureFinding(d.Kind(), err, now))
 			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, noChanges))
 			continue
 		}
@@ -84,7 +84,7 @@ func (s *Sweep) runDetector(ctx context.Context, d Detector, now time.Time) (fou
 	return d.Detect(ctx, now)
 }
 
-func newDetectorFailure(kind Kind, err error, now time.Time) Finding {
+func newDetectorFailureFinding(kind Kind, err error, now time.Time) Finding {
 	return Finding{
 		Cause: string(kind), Sentence: plainSentence("「"+kind.Title()+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
 		Since: now, Court: "运维", Facts: map[string]string{"error": err.Error()},

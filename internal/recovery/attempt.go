@@ -39,7 +39,9 @@ func newAttempt(s *search, picks map[string]int) *attempt {
 		sentShownSignals: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
 }
 
-func (a *attempt) hasSucceeded() bool { return a.failure == nil && a.matched == len(a.events) }
+func (a *attempt) hasReproducedAllEvents() bool {
+	return a.failure == nil && a.matched == len(a.events)
+}
 
 var (
 	errDiffers = errors.New("the workflow emits another event")
@@ -127,7 +129,7 @@ func (a *attempt) options(b workflows.Blocked) []option {
 	next := a.events[a.matched]
 	var records, calls, unlikely []option
 	opening := callSystemOptions(b.Calls, next)
-	for _, c := range a.sortByLikelihood(b.Calls) {
+	for _, c := range a.sortedLikeliestFirst(b.Calls) {
 		switch request, isPlan := planRequest(c); {
 		case activityName(c) == callSystemActivity:
 		case activityName(c) == "Record":
@@ -245,7 +247,7 @@ func (a *attempt) commandOptions() []option {
 	}}
 }
 
-func (a *attempt) sortByLikelihood(calls []*workflows.Call) []*workflows.Call {
+func (a *attempt) sortedLikeliestFirst(calls []*workflows.Call) []*workflows.Call {
 	scores := make(map[int]int, len(calls))
 	for _, c := range calls {
 		scores[c.ID] = a.likelihood(c)

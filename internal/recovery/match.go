@@ -13,7 +13,7 @@ func eventsMatch(recorded, emitted procedure.Event) bool {
 	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
 		return false
 	}
-	return recorded.Type == procedure.CaseStarted || covers(payload[any](recorded), payload[any](emitted))
+	return recorded.Type == procedure.CaseStarted || payloadsMatch(payload[any](recorded), payload[any](emitted))
 }
 
 // ignoredMembers are the members of payloads that hold words, exact times, or what can change without an event.
@@ -29,17 +29,17 @@ var requiredMembers = []string{"due", "to", "recused", "overdue", "deadline"}
 
 // payloadsMatch reports whether two decoded JSON values are equal. It skips ignoredMembers, and the members that only emitted has,
 // unless they are in requiredMembers.
-func covers(recorded, emitted any) bool {
+func payloadsMatch(recorded, emitted any) bool {
 	switch recorded := recorded.(type) {
 	case map[string]any:
 		emitted, ok := emitted.(map[string]any)
 		for key, value := range recorded {
-			ok = ok && (slices.Contains(ignoredMembers, key) || covers(value, emitted[key]))
+			ok = ok && (slices.Contains(ignoredMembers, key) || payloadsMatch(value, emitted[key]))
 		}
 		return ok && !slices.ContainsFunc(requiredMembers, func(key string) bool { return recorded[key] == nil && emitted[key] != nil })
 	case []any:
 		emitted, _ := emitted.([]any)
-		return slices.EqualFunc(recorded, emitted, covers)
+		return slices.EqualFunc(recorded, emitted, payloadsMatch)
 	}
 	return recorded == emitted
 }

@@ -122,7 +122,7 @@ func (out *replayResult) findScript(s *search) error {
 		return err
 	}
 	out.sent = best.sent
-	if best.hasSucceeded() {
+	if best.hasReproducedAllEvents() {
 		return out.encodeScript(best.script)
 	}
 	e := s.events[min(best.matched, len(s.events)-1)]

@@ -57,7 +57,7 @@ func (s *search) run() (*attempt, error) {
 	defer cancel()
 	spent := func() bool { return s.err != nil || s.attempts >= maxAttempts || limited.Err() != nil }
 	best := s.runAttempt(map[string]int{})
-	for !best.hasSucceeded() && !spent() {
+	for !best.hasReproducedAllEvents() && !spent() {
 		better := s.improve(best, spent)
 		if better == nil {
 			break
@@ -82,7 +82,7 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 				picks := maps.Clone(from.picks)
 				picks[c.key] = alternative
 				switch a := s.runAttempt(picks); {
-				case a.hasSucceeded() || a.matched > best.matched:
+				case a.hasReproducedAllEvents() || a.matched > best.matched:
 					found = a
 				case then != nil:
 					then(a, c)

@@ -32,14 +32,14 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	events, _ := said["events"].(map[string]any)
 	_, hasNonce := said["nonce"]
 	switch {
-	case events[logoutEvent] == nil || hasNonce || said.text("jti") == "":
+	case events[logoutEvent] == nil || hasNonce || said.stringClaim("jti") == "":
 		return Identity{}, errors.New("not a logout token: it needs the logout event and jti, and no nonce")
-	case token.Subject == "" && said.text("sid") == "":
+	case token.Subject == "" && said.stringClaim("sid") == "":
 		return Identity{}, errors.New("the logout token has neither sub nor sid")
 	case token.Expiry.IsZero() && time.Since(token.IssuedAt).Abs() > logoutFresh: //gongzhi:wallclock the provider's token has real times
 		return Identity{}, errors.New("the logout token has no exp, and its iat is not within five minutes: compare the clocks")
 	case !token.Expiry.IsZero() && time.Now().After(token.Expiry): //gongzhi:wallclock as above
 		return Identity{}, errors.New("the logout token has expired")
 	}
-	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.text("sid")}, nil
+	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.stringClaim("sid")}, nil
 }

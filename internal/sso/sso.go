@@ -151,19 +151,19 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	}
 	err = token.Claims(&said)
 	asked, _ := said["auth_time"].(float64)
-	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.text("sid"), Token: raw, Asked: time.Unix(int64(asked), 0),
-		Login: said.text(p.LoginClaim), Name: cmp.Or(said.text("name"), said.text(p.LoginClaim)), Welcome: said.satisfy(p.Create)}, err
+	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.stringClaim("sid"), Token: raw, Asked: time.Unix(int64(asked), 0),
+		Login: said.stringClaim(p.LoginClaim), Name: cmp.Or(said.stringClaim("name"), said.stringClaim(p.LoginClaim)), Welcome: said.satisfy(p.Create)}, err
 }
 
 type claims map[string]any
 
-func (c claims) text(name string) string { s, _ := c[name].(string); return s }
+func (c claims) stringClaim(name string) string { s, _ := c[name].(string); return s }
 
 // satisfy reports whether c meets a rule of Config.Create: "yes" always, "" never, and claim=value if the claim is or lists the value.
 func (c claims) satisfy(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)
-	return rule == "yes" || value != "" && (c.text(name) == value || slices.Contains(list, any(value)))
+	return rule == "yes" || value != "" && (c.stringClaim(name) == value || slices.Contains(list, any(value)))
 }
 
 // LogoutURL returns the URL that ends the session of an ID token and redirects to back; "" if the provider has no secure one.
@@ -176,7 +176,7 @@ func (p *Provider) LogoutURL(token, back string) (string, error) {
 	if err := at.Claims(&said); err != nil {
 		return "", err
 	}
-	u, err := url.Parse(said.text("end_session_endpoint"))
+	u, err := url.Parse(said.stringClaim("end_session_endpoint"))
 	if err != nil || !isSecureURL(u) {
 		return "", err
 	}

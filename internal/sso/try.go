@@ -48,7 +48,7 @@ func (p *Provider) checkSigningKeys(ctx context.Context, at *oidc.Provider) erro
 	if err := at.Claims(&said); err != nil {
 		return err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, said.text("jwks_uri"), nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, said.stringClaim("jwks_uri"), nil)
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ type Store interface {
 func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
 	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
 	var err error
-	l.App, err = New(c, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, monthOf(now()))) }, now)
+	l.App, err = New(c, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, formatYearMonth(now()))) }, now)
 	return l, err
 }
 

@@ -50,7 +50,7 @@ const (
 	quotaWarning = 80
 )
 
-func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
+func formatYearMonth(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
 // recordPartStatus updates the operator's faults after a call for p that ended with err. Down and Setup errors store a fault of p, except
 // for Todos; a rate limit changes nothing; all else clears it. Exhausted stores the quota's fault, and a successful charged call clears it.
@@ -80,7 +80,7 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 // Troubles returns the operator's warnings (faults, stuck to-dos, a nearly used quota), and the calls counted in this month.
 func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err error) {
 	now, name := l.Now(), l.Vendor().Title()
-	s, err := l.Store.WorkplaceStatus(ctx, monthOf(now), now)
+	s, err := l.Store.WorkplaceStatus(ctx, formatYearMonth(now), now)
 	exhausted := false
 	for _, f := range s.Faults {
 		list = append(list, Trouble{f.Part, f.Reason + "。现在" + consequences[f.Part]})

@@ -43,7 +43,7 @@ func Check(f Form, c Context) []procedure.Finding {
 	k.checkTextFields(f)
 	k.checkDates(f, c)
 	k.suggestEarliestStart(f, c)
-	k.checkMoney(f)
+	k.checkFundsAndWorkload(f)
 	k.checkCommunities(f, c)
 	k.warnOfDemands(f, "要求社区%s属于加重负担，会审时须说明理由")
 	k.checkRenewal(f, c)
@@ -165,7 +165,7 @@ func (k *checker) suggestEarliestStart(f Form, c Context) {
 }
 
 // checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero funds, or notes the total.
-func (k *checker) checkMoney(f Form) {
+func (k *checker) checkFundsAndWorkload(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
 		k.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")

@@ -18,7 +18,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	var k checker
 	k.checkDecidedDates(decided, applied, today)
 	k.checkDecidedCommunities(decided, applied)
-	k.checkMoney(decided)
+	k.checkFundsAndWorkload(decided)
 	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
 	k.checkText("content", "社区做什么", decided.Content, maxText, true)
 	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)

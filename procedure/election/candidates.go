@@ -57,12 +57,12 @@ func (k *checker) checkVetted(h *history) {
 // checkUnchanged blocks a candidate p whose office, sex or close relative differs from the vetted entry, because the count depends
 // on them. remedy is the advice that ends the message.
 func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
-	switch relative := k.form.relativeOf(vetted); {
+	switch relative := k.form.declaredRelativeOf(vetted); {
 	case p.Office != vetted.Office:
 		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
 	case p.Sex != vetted.Sex:
 		k.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, lawCommittee, remedy)
-	case relative != "" && k.form.relativeOf(p) != relative:
+	case relative != "" && k.form.declaredRelativeOf(p) != relative:
 		k.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, lawCommittee, remedy)
 	}
 }

@@ -39,7 +39,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 	return k.Findings
 }
 
-func (k *checker) checkFilingFields() {
+func (k *checker) requireCommunityTermAndChooser() {
 	if k.form.Community == "" {
 		k.Block("form.required", "community", "请选择社区")
 	}
@@ -127,7 +127,7 @@ func (k *checker) checkNominees(people []Person) {
 		k.checkAgainstSitting(p)
 		k.checkParticulars(p)
 		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
-		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier && !hasName(k.form.stillUnfit(), p.Relative) {
+		if p.Relative != "" && k.form.declaredRelativeOf(p) == "" && !earlier && !hasName(k.form.stillUnfit(), p.Relative) {
 			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}

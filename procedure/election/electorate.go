@@ -60,7 +60,7 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 		return nil
 	}
 	mentions := k.form.mentions()
-	lines := declaredLines(mentions)
+	lines := rollLinesFromMentions(mentions)
 	if voters > 0 {
 		names := make([]string, len(mentions))
 		for i, m := range mentions {
@@ -87,7 +87,7 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 }
 
 // rollLinesFromMentions returns a roll line for each distinct mention with a roll number. They stand in for a roll that was not imported.
-func declaredLines(mentions []mention) (lines []electing.RollLine) {
+func rollLinesFromMentions(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
 		if key := identity.BareName(m.name) + voterKey(m.name, *m.no); *m.no != "" && !seen[key] {

@@ -171,7 +171,7 @@ func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 			e.Women = append(e.Women, p.Name)
 		}
 		if p.Relative != "" {
-			e.Relatives = append(e.Relatives, [2]string{p.Name, cmp.Or(f.relativeOf(p), p.Relative)})
+			e.Relatives = append(e.Relatives, [2]string{p.Name, cmp.Or(f.declaredRelativeOf(p), p.Relative)})
 		}
 	}
 	for _, m := range f.Sitting {

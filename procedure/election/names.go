@@ -96,7 +96,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		}
 		return blocks.Table("", rows...)
 	case NoticeBarred:
-		return f.newlyBarred(s.last)
+		return f.barredWinnersBody(s.last)
 	case NoticeLeaders:
 		return blocks.Names(f.Supervisors)
 	case NoticeResult:
@@ -155,7 +155,7 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 }
 
 // barredWinnersBody lists, for a notice, the winners of the latest count who are in f.Barred; if there are none, it lists all of f.Barred.
-func (f Form) newlyBarred(last *tally) blocks.Body {
+func (f Form) barredWinnersBody(last *tally) blocks.Body {
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.winners(), name) })
 	if len(names) == 0 {
 		names = f.Barred

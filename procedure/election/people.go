@@ -77,7 +77,7 @@ func (f Form) isNominee(name, no string) bool {
 }
 
 // declaredRelativeOf returns the name of the close relative whom p has declared, if that person is a nominee or sitting member, or "".
-func (f Form) relativeOf(p Person) string {
+func (f Form) declaredRelativeOf(p Person) string {
 	for _, o := range f.People {
 		if o.Name != p.Name && o.isAmong([]string{p.Relative}) {
 			return o.Name

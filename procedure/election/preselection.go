@@ -20,15 +20,15 @@ type PreVotes struct {
 	Last   int64        `json:"last,omitempty"`  // votes in the second tie-break
 }
 
-func (v PreVotes) firstVotesOrZero() int64 { return *cmp.Or(v.Votes, new(int64)) }
+func (v PreVotes) votesBeforeTieBreaks() int64 { return *cmp.Or(v.Votes, new(int64)) }
 
 // compareVotes is the sort order that puts more votes first, and decides equal votes by the first and then the second tie-break.
 func compareVotes(a, b PreVotes) int {
-	return cmp.Or(cmp.Compare(b.firstVotesOrZero(), a.firstVotesOrZero()), cmp.Compare(b.Again, a.Again), cmp.Compare(b.Last, a.Last))
+	return cmp.Or(cmp.Compare(b.votesBeforeTieBreaks(), a.votesBeforeTieBreaks()), cmp.Compare(b.Again, a.Again), cmp.Compare(b.Last, a.Last))
 }
 
 func (v PreVotes) String() string {
-	text := fmt.Sprintf("%s %d 票", v.Name, v.firstVotesOrZero())
+	text := fmt.Sprintf("%s %d 票", v.Name, v.votesBeforeTieBreaks())
 	switch {
 	case v.Last > 0:
 		text += fmt.Sprintf("（再次投票 %d 票，第三次 %d 票）", v.Again, v.Last)
@@ -190,11 +190,11 @@ func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 		if v.Office != c.Office {
 			continue
 		}
-		if min(v.firstVotesOrZero(), v.Again, v.Last) < 0 || v.firstVotesOrZero() > returned || max(v.Again, v.Last) > k.form.Voters {
+		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned || max(v.Again, v.Last) > k.form.Voters {
 			k.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人", v, returned, k.form.Voters)
 			return
 		}
-		marks += v.firstVotesOrZero()
+		marks += v.votesBeforeTieBreaks()
 	}
 	if marks > c.Seats*returned {
 		k.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票", c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
@@ -206,7 +206,7 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
 	for _, v := range ranked {
-		voted := v.firstVotesOrZero() == last.firstVotesOrZero() && v.firstVotesOrZero() == next.firstVotesOrZero()
+		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() && v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
 		if v.Again > 0 && !voted || v.Last > 0 && (!voted || v.Again != last.Again || v.Again != next.Again) {
 			k.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
 			return false
@@ -232,7 +232,7 @@ func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	var again, third, openAgain, openThird int64
 	for i, v := range ranked {
 		again, third = again+v.Again, third+v.Last
-		if i < places && v.firstVotesOrZero() == last.firstVotesOrZero() {
+		if i < places && v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() {
 			openAgain++
 			if v.Again == last.Again {
 				openThird++
@@ -260,7 +260,7 @@ func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 func (k *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
 	left := k.form.PreReturned
 	for _, v := range ranked {
-		left -= v.firstVotesOrZero()
+		left -= v.votesBeforeTieBreaks()
 	}
 	if left > 0 {
 		k.Warn("election.pre_doubt", "pre_votes", "收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正", k.form.PreReturned, left, ranked[0].Office.Label())

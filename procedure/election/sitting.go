@@ -41,7 +41,7 @@ func (k *checker) checkAgainstSitting(p Person) {
 	offices := rules.CommitteeOffices()
 	for _, m := range k.form.Sitting {
 		switch {
-		case k.form.relativeOf(p) == m.Name:
+		case k.form.declaredRelativeOf(p) == m.Name:
 			k.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, lawCommittee)
 		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):

@@ -27,7 +27,7 @@ type stageRules struct {
 
 // rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages, see CheckIncident.
 var rulesByStage = map[string]stageRules{
-	"":             {alone: (*checker).checkFilingFields},
+	"":             {alone: (*checker).requireCommunityTermAndChooser},
 	Committee.Name: {alone: (*checker).checkCommittee},
 	Method.Name:    {alone: (*checker).checkMethod},
 	Roll.Name:      {alone: (*checker).checkVoterCount},

@@ -78,7 +78,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	}
 	switch p := payload.(type) {
 	case procedure.Started:
-		return s.readRepeatFromFiling(p.Filing)
+		return s.setRepeatFromFiling(p.Filing)
 	case procedure.Answered:
 		return s.applyAnswer(procedure.TaskAnswer{Moment: m, Answered: p})
 	case procedure.Entered:
@@ -96,7 +96,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	return nil
 }
 
-func (s *State) readRepeatFromFiling(filing procedure.Filing) error {
+func (s *State) setRepeatFromFiling(filing procedure.Filing) error {
 	if len(filing.Facts) == 0 {
 		return nil
 	}

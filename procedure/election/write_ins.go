@@ -21,7 +21,7 @@ func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, 
 	}
 	imported := len(lines) > 0
 	if !imported {
-		lines = declaredLines(f.mentions())
+		lines = rollLinesFromMentions(f.mentions())
 	}
 	roll, resolved := electing.IndexRoll(lines), map[string]string{}
 	for _, name := range names {

@@ -47,9 +47,9 @@ func (c *checker) checkComputed(f Field) {
 		c.addFlaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
 	case how.Period != nil && (how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
 		c.addFlaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
-	case c.d.isOpaque(f) && slices.ContainsFunc(how.Of, func(name string) bool { return c.d.Field(name).At != f.At }):
+	case c.d.hasUnmodelledSource(f) && slices.ContainsFunc(how.Of, func(name string) bool { return c.d.Field(name).At != f.At }):
 		c.addFlaw("computed.source", "它须和%s在同一步", joinWords(how.Of, c.d.displayName))
-	case c.d.isOpaque(f) && findFirst(c.d.Form, func(o Field) bool { return reflect.DeepEqual(o.Computed, how) }).Name != f.Name:
+	case c.d.hasUnmodelledSource(f) && findFirst(c.d.Form, func(o Field) bool { return reflect.DeepEqual(o.Computed, how) }).Name != f.Name:
 		c.addFlaw("computed.kind", "前面已经有一个栏目是这样算的，请直接用它")
 	}
 	c.checkBands(f)
@@ -141,7 +141,7 @@ func (d *Definition) canBlockStage(f Field) bool {
 		!slices.ContainsFunc(d.withSources([]string{f.Name, f.Within}), func(name string) bool { return d.Field(name) != nil && d.Field(name).At != f.At }) {
 		return false
 	}
-	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.isOpaque(f) ||
+	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.hasUnmodelledSource(f) ||
 		f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0
 	stage, _ := d.Procedure().Stage(f.At)
 	return (partial && !f.Optional || f.Least > 0 || f.Most > 0 || f.Within != "") &&

@@ -365,7 +365,7 @@ func collectTrails(nodes []*node) (all []trail) {
 			add(to(n), n)
 		}
 	}
-	combined := shouldCombine(nodes)
+	combined := hasManyMarks(nodes)
 	for _, n := range nodes {
 		for _, edge := range n.edges {
 			if edge.to.ends && passed.lacksAny(edge.marks) {

@@ -7,7 +7,7 @@ package flow
 const manyMarks = 300
 
 // hasManyMarks reports whether the nodes cover so many lines and answers that each path should try several non-default answers.
-func shouldCombine(nodes []*node) bool {
+func hasManyMarks(nodes []*node) bool {
 	marks := markSet{}
 	for _, n := range nodes {
 		for _, edge := range n.edges {

@@ -14,7 +14,7 @@ import (
 // computed from them is a free variable within the range that they allow.
 
 // hasUnmodelledSource reports whether f is computed from a table's rows or an identity number, of which the explorer has no model.
-func (d *Definition) isOpaque(f Field) bool {
+func (d *Definition) hasUnmodelledSource(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
 	}
@@ -76,7 +76,7 @@ func (e *explorer) trackComputed() {
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.isLater(f.At, stage)
 	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
-		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpBands}, f.op()) && !e.d.isOpaque(f) || later && len(f.When) > 0}
+		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f) || later && len(f.When) > 0}
 	for _, t := range flattenTests(f.bandTests()) {
 		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
@@ -84,7 +84,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 			slot.known += strconv.Itoa(countTrue(form.meetsIgnoringNot(t)))
 		}
 	}
-	if !e.d.isOpaque(f) {
+	if !e.d.hasUnmodelledSource(f) {
 		return slot
 	}
 	switch source := e.d.Field(f.Computed.Of[0]); {
@@ -127,7 +127,7 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 			}
 		}
 		switch {
-		case g.d.isOpaque(f):
+		case g.d.hasUnmodelledSource(f):
 			s = g.withRows(s, f, at)
 		case slots[v].isEmpty() && f.op() == OpQuotient:
 			s = s.withBounds(in[1], 0, 0)
@@ -272,7 +272,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 			}
 		})
 	}
-	slices.SortStableFunc(all, func(a, b []int64) int { return g.countUnusual(a) - g.countUnusual(b) })
+	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusualnessScore(a) - g.unusualnessScore(b) })
 	return all
 }
 

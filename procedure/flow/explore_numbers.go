@@ -302,7 +302,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 			all, seen[open] = append(all, values), true
 		}
 	}
-	slices.SortStableFunc(all, func(a, b []int64) int { return g.countUnusual(a) - g.countUnusual(b) })
+	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusualnessScore(a) - g.unusualnessScore(b) })
 	return all
 }
 
@@ -321,9 +321,9 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 }
 
 // unusualnessScore adds 1 for each value other than usualValue, and more for a zero or an empty field. Values derived by formula add 0.
-func (g *group) countUnusual(values []int64) (n int) {
+func (g *group) unusualnessScore(values []int64) (n int) {
 	for v, value := range values {
-		if f := g.fields[v]; f.Computed == nil || g.d.isOpaque(f) {
+		if f := g.fields[v]; f.Computed == nil || g.d.hasUnmodelledSource(f) {
 			n += countTrue(value == missing, value == missing || value == 0 && !f.ForStaff(), value != g.usualValue(v, values))
 		}
 	}

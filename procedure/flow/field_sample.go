@@ -53,7 +53,7 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	sums, count := map[string]int64{}, int64(missing)
 	for _, o := range d.Form {
 		switch n := form.Get(o.Name).number(); {
-		case n == missing || !d.isOpaque(o) || o.Computed.Of[0] != f.Name:
+		case n == missing || !d.hasUnmodelledSource(o) || o.Computed.Of[0] != f.Name:
 		case o.op() == OpAge:
 			return identity.NewCard(sampleRegion, filed.AddMonths(-12*int(n)).AddDays(-100), 1)
 		case o.op() == OpCount:

@@ -250,7 +250,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	}
 	row.Key = cmp.Or(row.Key, procedure.KeyCase)
 	var named []procedure.Column
-	for _, f := range d.setColumns(l.Name) {
+	for _, f := range d.unitAndPeriodColumns(l.Name) {
 		named = append(named, procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type})
 	}
 	row.Columns = slices.Insert(row.Columns, 1, named...)
@@ -258,7 +258,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 }
 
 // unitAndPeriodColumns returns the extra columns that name a row's unit and period, if the line is repeated with fields for each.
-func (d *Definition) setColumns(line string) (columns []Field) {
+func (d *Definition) unitAndPeriodColumns(line string) (columns []Field) {
 	if of := d.unitsField(line); of != "" {
 		columns = append(columns, Field{Name: procedure.UnitColumn, Title: "填报单位", Type: procedure.FieldUnit, Level: d.Field(of).Level})
 	}
@@ -289,7 +289,7 @@ func (d *Definition) setTables() (tables []Field) {
 			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") + "填写的"
 			title += textIf(len(f.Only) == 0, "内容") + textIf(len(f.Only) > 0, f.Title)
 			tables = append(tables, Field{Name: f.tableName(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
-				Only: f.Only, Columns: d.setColumns(f.At)})
+				Only: f.Only, Columns: d.unitAndPeriodColumns(f.At)})
 			t = &tables[len(tables)-1]
 		}
 		t.Columns = append(t.Columns, f)

@@ -167,13 +167,13 @@ func (c *comparison) checkFieldKept(f Field) {
 		c.addFlaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
 	}
 	if f.Type == procedure.FieldChoice {
-		c.checkChoicesKept(f, *mine)
+		c.checkChoicesHaveQuorum(f, *mine)
 	}
 }
 
 // checkChoicesHaveQuorum adds a flaw for each choice of mine, the copy of the template's field f, that no legal test covers. It accepts
 // the choice if f has an uncovered one too and the copy has its own quorum test for it; that test's line is added to c.quorums.
-func (c *comparison) checkChoicesKept(f, mine Field) {
+func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 	var named []string
 	var model []Test
 	for _, name := range c.failures {

@@ -70,7 +70,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 	theirs, ours := template.Lines(), d.Lines()
 	for _, same := range []func(l, o *Line) bool{
 		func(l, o *Line) bool { return l.Name == o.Name },
-		func(l, o *Line) bool { return caption(l) != "" && caption(l) == caption(o) },
+		func(l, o *Line) bool { return matchingText(l) != "" && matchingText(l) == matchingText(o) },
 		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.translateTests(l.When), o.When) },
 		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
 		func(l, o *Line) bool {
@@ -99,7 +99,7 @@ func completesCase(l *Line) bool { return l.End != nil && l.End.State == procedu
 
 // matchingText returns the text by which lines of a template and a copy are matched: an ask or wait line's title, an enter line's
 // register and state, an open line's kind, or else the line's first text without its variables.
-func caption(l *Line) string {
+func matchingText(l *Line) string {
 	switch {
 	case l.Ask != nil:
 		return l.Ask.Title

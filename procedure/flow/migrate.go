@@ -51,7 +51,7 @@ func Migrate(old, next *Definition, at Position, form Refit) Migration {
 	if m.Refusal == "" {
 		before.migrateList(old.Order, old.Order, at.Track, nil)
 		m.Track, _ = m.migrateList(old.Order, next.Order, at.Track, nil)
-		m.checkClocks(before.clocks)
+		m.planClockChanges(before.clocks)
 	}
 	if m.Refusal != "" {
 		return Migration{Refusal: m.Refusal}
@@ -135,7 +135,7 @@ func (d *Definition) mentions(field string) bool {
 // planClockChanges adds to m.Clocks a stop for each running clock that the new version lacks, and an extension for each whose period
 // has grown. It refuses the migration if the new version starts, pauses or stops a running clock elsewhere. before holds the last
 // operation on each clock under the old version.
-func (m *migrator) checkClocks(before map[string]Verb) {
+func (m *migrator) planClockChanges(before map[string]Verb) {
 	known := m.at.Track.Walk.Known
 	for _, old := range m.old.Clocks {
 		running, next := m.at.Clock(old.Name), m.next.Clock(old.Name)

@@ -50,11 +50,11 @@ func (k *checker) checkMeeting() {
 		}
 		return
 	case t.extra != "":
-		k.blockExtraVote(t.extra)
+		k.blockUnneededVotingRound(t.extra)
 	case t.pending != "":
 		k.Block("party.open", t.field, "%s", t.pending)
 	case len(t.tied) > 0 && len(k.form.Again) > 0:
-		k.blockTie(t)
+		k.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
 		k.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
 	}
@@ -106,9 +106,9 @@ func (k *checker) checkRunoff() {
 	case t.fault != nil:
 		k.Block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:
-		k.blockTie(t)
+		k.blockUnresolvedTie(t)
 	case t.extra == "again":
-		k.blockExtraVote(t.extra)
+		k.blockUnneededVotingRound(t.extra)
 	default:
 		k.Fine("party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
 	}
@@ -143,10 +143,10 @@ func (k *checker) checkRunoffMeeting() bool {
 	return false
 }
 
-func (k *checker) blockTie(t tally) {
+func (k *checker) blockUnresolvedTie(t tally) {
 	k.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
 }
 
-func (k *checker) blockExtraVote(field string) {
+func (k *checker) blockUnneededVotingRound(field string) {
 	k.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
 }

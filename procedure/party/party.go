@@ -46,14 +46,14 @@ const Candidate procedure.PartyKind = "candidate"
 // interested are recused from the stages that judge the election.
 var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
-func basis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
+func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
 // newSpan returns a period whose length, in unit, is the rule pack's figure with the given key.
 func newSpan(figure string, unit calendar.Unit) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: unit}
 }
 
-func submitOptions(label string) []procedure.Option {
+func submitOnlyOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
@@ -61,11 +61,11 @@ func submitOptions(label string) []procedure.Option {
 var (
 	// Request is there only when the street has opened the case: nobody but the organisation itself asks to elect.
 	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Does: "核对街道填写的届次、名额和大会日期，请示换届", Seat: secretary,
-		EscalateTo: street, Basis: basis(law+"：换届选举先报上级党组织同意", "X"), Undated: "没有统一的期限，为批复、推荐和联审留足时间",
+		EscalateTo: street, Basis: newBasis(law+"：换届选举先报上级党组织同意", "X"), Undated: "没有统一的期限，为批复、推荐和联审留足时间",
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"term", "day", "seats"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward, Then: []string{"reply"}}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门", Seat: street, EscalateTo: district,
-		Basis: basis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
+		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"departments"}},
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
 		Options: []procedure.Option{
@@ -73,53 +73,53 @@ var (
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
-		Basis: basis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}}, Options: submitOptions("提交联审")}
+		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}}, Options: submitOnlyOptions("提交联审")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
-		Basis: basis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
+		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
 		}}
 	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选", Seat: street, EscalateTo: district, RecusalRule: interested,
-		Basis: basis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approve", calendar.Workday), RemindDays: 2,
+		Basis: newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approve", calendar.Workday), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward, Then: []string{"meeting"}},
 			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
 		}}
 	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果", Seat: secretary, EscalateTo: street,
-		Basis: basis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
+		Basis: newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
 	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选", Seat: street, EscalateTo: district, RecusalRule: interested,
-		Basis: basis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",
+		Basis: newBasis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "以实到会计算，当选", Said: "当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
 			{Answer: procedure.Object, Label: "以应到会计算，没有当选", Said: "没有当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
 		}}
 	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them have equal votes.
 	Runoff = procedure.Stage{Name: "runoff", Title: "再次投票", Segment: "选举", Does: "组织党员在得票相同的人之间再次投票，登记结果", Seat: secretary, EscalateTo: street,
-		Basis: basis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定",
+		Basis: newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定",
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
-		EscalateTo: street, Basis: basis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
+		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"secretary", "deputies"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true, Then: []string{"approval"}}}}
 	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记", Seat: street, EscalateTo: district, RecusalRule: interested,
-		Basis: basis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approval", calendar.Workday), RemindDays: 3,
+		Basis: newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approval", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "不批准，重新选举书记", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"session"}},
 		}}
 	Handover = procedure.Stage{Name: "handover", Title: "交接", Segment: "批准", Does: "新老班子交接，归档", Seat: secretary, EscalateTo: street,
-		Basis: basis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOptions("已交接，清单随附")}
+		Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
 )
 
 // Display is the basis for displaying the names before the meeting.
-var Display = basis("本平台设定：候选人预备人选公示 5 个工作日", "D")
+var Display = newBasis("本平台设定：候选人预备人选公示 5 个工作日", "D")
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {

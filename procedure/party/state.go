@@ -16,11 +16,11 @@ type State struct {
 
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.apply)
+	err = s.History.Fold(events, s.applyEvent)
 	return s, err
 }
 
-func (s *State) apply(m procedure.Moment, payload any) (err error) {
+func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 	switch p := payload.(type) {
 	case procedure.Posted:
 		if p.What == NoticeCandidates && p.Until != "" {

@@ -84,7 +84,7 @@ func (k *checker) checkAgencyMandate() {
 	}
 }
 
-func (k *checker) checkAgencyIsNoBidder() {
+func (k *checker) blockAgencyAsQualifiedBidder() {
 	a := k.form.Agency
 	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(b) }) {
 		k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)

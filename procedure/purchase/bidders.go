@@ -76,7 +76,7 @@ func (f Form) offerByLabel(label string) Offer {
 
 // TookPart reports whether a supplier is among the bidders recorded at the opening, alone or in a consortium.
 func (f Form) TookPart(supplier identity.Firm) bool {
-	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firms(), supplier.Same) })
+	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firmAndMembers(), supplier.Same) })
 }
 
 // loadOffers sets c.Offered and c.Finals to the online offers and final prices. It uses the stored form, so that user input cannot

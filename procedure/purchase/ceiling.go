@@ -26,7 +26,7 @@ func (f Form) overLimitReason(price int64) string {
 	return fmt.Sprintf("报价 %s 元高于%s %s 元", rules.Yuan(price), limit, rules.Yuan(f.Limit()))
 }
 
-func (k *checker) checkCeiling() {
+func (k *checker) checkCeilingAgainstBudget() {
 	switch f := k.form; {
 	case f.Ceiling > f.Budget:
 		k.Block("purchase.ceiling", "ceiling", "最高限价 %s 元不能高于预算 %s 元；不另设的不填（%s第十二条）", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget), lawTender)

@@ -64,8 +64,8 @@ func (k *checker) blockOnRuleError(field string, err error, figures ...string) {
 	}
 }
 
-func (k *checker) figureArticle(key string) string { return k.Pack.Figures[key].Source.Article }
-func (k *checker) figure(key string) int64         { return k.Pack.Figures[key].Value }
+func (k *checker) legalArticleOfFigure(key string) string { return k.Pack.Figures[key].Source.Article }
+func (k *checker) figure(key string) int64                { return k.Pack.Figures[key].Value }
 
 // stageCheck holds the functions that process the form at a stage. They run in the order of the fields; each may be nil.
 type stageCheck struct {
@@ -84,7 +84,7 @@ type loader func(i intake, ctx context.Context, f Form, c *Context) error
 
 // stageChecks has the stages with a form, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).checkFiling,
+	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).checkInitialForm,
 		agency: (*checker).checkAgencyMandate},
 	Need.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).needProposals, check: (*checker).checkNeed,
 		agency: (*checker).checkAgencyMandate},
@@ -92,19 +92,19 @@ var stageChecks = map[string]stageCheck{
 		derive: (*checker).deriveInvitation, check: (*checker).checkInvitation, agency: (*checker).checkAgencyMandate},
 	Change.Name: {derive: (*checker).deriveChange, check: (*checker).checkChange},
 	Opening.Name: {load: []loader{intake.loadOffers}, propose: (*checker).openingProposals, derive: (*checker).deriveOpening,
-		check: (*checker).checkOpening, agency: (*checker).checkAgencyIsNoBidder},
+		check: (*checker).checkOpening, agency: (*checker).blockAgencyAsQualifiedBidder},
 	FinalCall.Name: {load: []loader{intake.loadOffers}, propose: (*checker).finalCallProposals, derive: (*checker).deriveFinalCall,
 		check: (*checker).checkFinalCall},
 	Evaluation.Name: {load: []loader{intake.loadOffers}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
 		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
 	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkResultNotice},
-	Again.Name:        {propose: (*checker).restartProposals, check: (*checker).checkRestart, agency: (*checker).checkAgencyMandate},
+	Again.Name:        {propose: (*checker).restartProposals, check: (*checker).checkNewRoundForm, agency: (*checker).checkAgencyMandate},
 	RenewalTerms.Name: {check: (*checker).checkRenewalTerms},
 	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkSignature},
 	Acceptance.Name: {load: []loader{intake.loadServed, intake.loadBook}, propose: (*checker).acceptanceProposals,
-		derive: (*checker).deriveAcceptance, check: (*checker).checkAcceptance},
+		derive: (*checker).deriveAcceptance, check: (*checker).checkAcceptanceItems},
 	Correction.Name: {load: []loader{intake.loadBook}, propose: (*checker).correctionProposals, derive: (*checker).deriveCorrection},
 	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDayFromLedger, derive: (*checker).terminationDayFromLedger,
 		check: (*checker).checkTermination},
@@ -140,8 +140,8 @@ func (k *checker) filingProposals() map[string]any {
 	return proposed
 }
 
-func (k *checker) checkFiling() {
-	k.checkCeiling()
+func (k *checker) checkInitialForm() {
+	k.checkCeilingAgainstBudget()
 	k.RequireText("title", "项目名称", k.form.Title, 60)
 	k.RequireText("item", "采购品目", k.form.Item, 60)
 	k.checkNature()
@@ -252,7 +252,7 @@ func (k *checker) checkStartDay() {
 		k.Block("purchase.start", "start", "采购公告的日期不能早于今天")
 	case UnderProcurementLaw(f.Channel) && !f.Urgent:
 		if s, _ := p.Step(Intent); s.Latest.Before(k.Today) {
-			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.figureArticle("intent"))
+			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.legalArticleOfFigure("intent"))
 		}
 	}
 }

@@ -79,7 +79,7 @@ func (k *checker) checkCommittee() {
 	var names []string
 	codes := map[string]string{} // names by credit code
 	for _, b := range f.Bidders {
-		for _, firm := range k.withOnlineOffer(b).firms() {
+		for _, firm := range k.withOnlineOffer(b).firmAndMembers() {
 			code, _ := identity.CreditCode(firm.Code)
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}

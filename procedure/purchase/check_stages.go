@@ -18,7 +18,7 @@ func (k *checker) needProposals() map[string]any {
 
 // checkPlanFields checks the fields that the need and a restart can both change: ceiling, need, term, method and reserved share.
 func (k *checker) checkPlanFields() {
-	k.checkCeiling()
+	k.checkCeilingAgainstBudget()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.checkServiceTerm()
 	k.checkTermAfterNotice(k.form.Start, nil)
@@ -33,14 +33,14 @@ func (k *checker) checkNeed() {
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
 	case f.Survey.IsZero():
-		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.figureArticle("survey_asked"))
+		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.legalArticleOfFigure("survey_asked"))
 	case f.Survey.After(k.Today):
 		k.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
 	case f.Survey.Before(first):
-		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.figureArticle("survey"))
+		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.legalArticleOfFigure("survey"))
 	}
 	if n := int64(len(f.Asked)); n < k.figure("survey_asked") {
-		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.figureArticle("survey_asked"))
+		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.legalArticleOfFigure("survey_asked"))
 	}
 	k.checkCommonTerms()
 }
@@ -85,7 +85,7 @@ func (k *checker) deriveTerms(usualRate int64) map[string]any {
 
 // checkInvitation checks what the notice publishes: the time for offers, the scoring rules and the term of the service.
 func (k *checker) checkInvitation() {
-	k.checkCeiling()
+	k.checkCeilingAgainstBudget()
 	k.checkClosing()
 	k.checkScoringToPublish()
 	k.checkServiceTerm()
@@ -122,7 +122,7 @@ func (k *checker) deriveChange() map[string]any {
 
 // checkChange checks a correction of the invitation: its text, the closing time and the scoring rules.
 func (k *checker) checkChange() {
-	k.checkCeiling()
+	k.checkCeilingAgainstBudget()
 	k.RequireText("change", "澄清、修改的内容", k.form.Change, 2000)
 	k.checkClosingNotEarlier()
 	k.checkClosing()
@@ -150,7 +150,7 @@ func (k *checker) checkLateChange() {
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.figureArticle(changeFigures[k.form.Channel]))
+	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.legalArticleOfFigure(changeFigures[k.form.Channel]))
 }
 
 func errorMessage(err error) string {
@@ -180,7 +180,7 @@ func (k *checker) restartProposals() map[string]any {
 	return map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}
 }
 
-func (k *checker) checkRestart() {
+func (k *checker) checkNewRoundForm() {
 	k.checkPlanFields()
 	if k.form.Reserve == KeptWhole && k.Stored.hadTooFewForReserve(k.rule) {
 		k.blockOnRuleError("reserve", k.rule.CheckReserved(k.Stored.countQualified()))
@@ -217,7 +217,7 @@ func (k *checker) deriveAcceptance() map[string]any {
 	return withText(map[string]any{"booked": summarizeAcceptances(k.Book.Number, milestones), "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }
 
-func (k *checker) checkAcceptance() {
+func (k *checker) checkAcceptanceItems() {
 	if len(k.form.Checked) == 0 {
 		k.Block("form.required", "checked", "请按合同逐项填写验收结果")
 	}

@@ -19,7 +19,7 @@ func (f Form) AdmitsConsortia() bool { return !f.NoConsortia }
 // Label returns the bidder's display name; for a consortium, the name lists all members.
 func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members) }
 
-func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
+func (b Bidder) firmAndMembers() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
 // consentingFirms returns the bidder and the members that signed its consortium agreement. Only these count as taking part in the bid.
 func (b Bidder) consentingFirms() []identity.Firm {
@@ -146,7 +146,7 @@ func (b Bidder) withLead() Bidder {
 		b.Members[i].Name = strings.TrimSpace(m.Name)
 		b.Members[i].Code, _ = identity.CreditCode(m.Code)
 	}
-	at := b.firm().Find(b.firms())
+	at := b.firm().Find(b.firmAndMembers())
 	if len(at) == 0 && strings.Contains(b.Name, "联合体") {
 		at = []int{0}
 	}
@@ -237,7 +237,7 @@ func (k *checker) exclusionReason(row int) string {
 	case slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return m.Unsigned }):
 		return "联合协议没有经全体成员签署（" + lawBuy + "第二十四条）"
 	}
-	for _, firm := range b.firms() {
+	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
 			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(k.withOnlineOffer(other).consentingFirms(), firm.Same) {
 				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" + lawDetail + "第二十二条）"

@@ -55,7 +55,7 @@ func (f Form) consortiumRow(o Offer) blocks.Body {
 func (n *notice) writeResult(place int) {
 	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.projectNumber())
-	n.Item("项目名称", n.title())
+	n.Item("项目名称", n.projectTitle())
 	won, found := f.candidateAt(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
@@ -106,9 +106,9 @@ func (n *notice) writeResult(place int) {
 func (n *notice) writeContractHead() Offer {
 	f := n.form
 	n.Item("合同编号", cmp.Or(f.Booked.Number, f.ContractNo))
-	n.Item("合同名称", n.title()+"合同")
+	n.Item("合同名称", n.projectTitle()+"合同")
 	n.Item("项目编号", n.projectNumber())
-	n.Item("项目名称", n.title())
+	n.Item("项目名称", n.projectTitle())
 	won, _ := f.winningOffer(n.state.rule, n.state.Result())
 	awardee := f.currentAwardee(n.state.StaleAwardee)
 	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),

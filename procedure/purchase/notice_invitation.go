@@ -16,7 +16,7 @@ import (
 // writeNeed writes the notice that asks the public to comment on the draft need.
 func (n *notice) writeNeed() {
 	f := n.form
-	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.servicePeriodText()))
+	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.projectTitle()), Field("拟定服务期限", n.servicePeriodText()))
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
@@ -37,7 +37,7 @@ func (f Form) lotNeeds() (rows blocks.Body) {
 // writeIntent writes the 采购意向 with the columns of the table in 财库〔2020〕10号.
 func (n *notice) writeIntent() {
 	f := n.form
-	n.Item("采购项目名称", n.title())
+	n.Item("采购项目名称", n.projectTitle())
 	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.servicePeriodText()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
@@ -66,7 +66,7 @@ func (n *notice) writeInvitation() {
 		return
 	}
 	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
-	title, again := n.title(), ""
+	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
 		title += fmt.Sprintf("（第 %d 次）", round)
 		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次是重新采购。"
@@ -148,7 +148,7 @@ func (f Form) reserveText() string {
 // writeSoleSource writes the single-source notice that 财政部令第74号 art. 38 prescribes.
 func (n *notice) writeSoleSource() {
 	f := n.form
-	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
+	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.projectTitle()), Field("拟采购的服务的说明", f.Need),
 		Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
 	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
@@ -178,7 +178,7 @@ func (n *notice) writeCorrection() (err error) {
 	if invitation := n.state.currentRound().Invitation; invitation != nil {
 		first = calendar.DateOf(invitation.At).Long()
 	}
-	n.Section("项目基本情况", Field("原公告的采购项目编号", n.projectNumber()), Field("原公告的采购项目名称", n.title()), Field("首次公告日期", first))
+	n.Section("项目基本情况", Field("原公告的采购项目编号", n.projectNumber()), Field("原公告的采购项目名称", n.projectTitle()), Field("首次公告日期", first))
 	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
 		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
@@ -208,7 +208,7 @@ func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 }
 
 func (n *notice) writeCancellation() {
-	n.Section("项目基本情况", Field("采购项目编号", n.projectNumber()), Field("采购项目名称", n.title()))
+	n.Section("项目基本情况", Field("采购项目编号", n.projectNumber()), Field("采购项目名称", n.projectTitle()))
 	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.state)))
 	deposits := ""
 	if n.form.Deposit > 0 {

@@ -100,7 +100,7 @@ func (n *notice) projectNumber() string {
 	return own
 }
 
-func (n *notice) title() string { return oneLine(n.form.Title) }
+func (n *notice) projectTitle() string { return oneLine(n.form.Title) }
 
 func (n *notice) servicePeriodText() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 

@@ -56,7 +56,7 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 		keep = append(keep, "bidders", "offers", "awardee")
 	}
 	child.Origin.Case = parent.Case
-	fields, err := fieldsOf(child)
+	fields, err := jsonFieldsOf(child)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -116,8 +116,8 @@ func (s State) formBefore(command string) json.RawMessage {
 // applyChanges copies into form each of the named fields that differs between before and after.
 func applyChanges(form json.RawMessage, before, after Form, names []string) (json.RawMessage, error) {
 	var fields map[string]json.RawMessage
-	was, errBefore := fieldsOf(before)
-	now, errAfter := fieldsOf(after)
+	was, errBefore := jsonFieldsOf(before)
+	now, errAfter := jsonFieldsOf(after)
 	if err := cmp.Or(errBefore, errAfter, json.Unmarshal(form, &fields)); err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func applyChanges(form json.RawMessage, before, after Form, names []string) (jso
 	return json.Marshal(fields)
 }
 
-func fieldsOf(f Form) (fields map[string]json.RawMessage, err error) {
+func jsonFieldsOf(f Form) (fields map[string]json.RawMessage, err error) {
 	raw, err := json.Marshal(f)
 	if err != nil {
 		return nil, err

@@ -62,11 +62,11 @@ func submitOptions(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
 }
 
-func publishOptions(label string) []procedure.Option {
+func publishOnlyOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
 }
 
-func returnOption(label string) procedure.Option {
+func sendBackOption(label string) procedure.Option {
 	return procedure.Option{Answer: procedure.Return, Label: label, Effect: procedure.Back, Opinion: true}
 }
 
@@ -99,7 +99,7 @@ var (
 		Within: Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
-			returnOption("计划须修改，退回"),
+			sendBackOption("计划须修改，退回"),
 			{Answer: procedure.Refuse, Label: "没有预算，不得采购", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
@@ -107,24 +107,24 @@ var (
 		Within: Workdays("counsel"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
-			returnOption("合同文本须修改，退回"),
+			sendBackOption("合同文本须修改，退回"),
 		}}
 	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
-		Options: publishOptions("公开采购意向")}
+		Options: publishOnlyOptions("公开采购意向")}
 	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
 		Basis:  newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
-			returnOption("没有通过，修改后再审"),
+			sendBackOption("没有通过，修改后再审"),
 		}}
 	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
 		Basis:  newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
-			returnOption("没有通过，修改后再审"),
+			sendBackOption("没有通过，修改后再审"),
 		}}
 )
 

@@ -43,7 +43,7 @@ var (
 		Within: Funding.Within, RemindDays: 3, EscalateTo: Funding.EscalateTo,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，可以续签", Said: "预算已落实", Effect: procedure.Forward, Then: []string{Signed}},
-			returnOption("须修改，退回"),
+			sendBackOption("须修改，退回"),
 			{Answer: procedure.Refuse, Label: "没有预算，不得续签", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 )

@@ -74,7 +74,7 @@ func (f Form) reserveExclusion(b Bidder) string {
 	if !f.isForSmallFirmsOnly() {
 		return ""
 	}
-	return purchasing.ReserveExclusion(b.firms())
+	return purchasing.ReserveExclusion(b.firmAndMembers())
 }
 
 // checkSizeClaim checks the size claimed for a valid offer against the credit codes of its firms.

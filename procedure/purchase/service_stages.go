@@ -56,7 +56,7 @@ var (
 			BeforeExecution: []string{Contract.Name, Copy.Name, Winner.Name}, // these duties can outlast the contract
 			Closed:          "只有已经签订、还没有履行完的合同可以解除。供应商拒绝签订的，在「签订合同」里登记；因质疑、投诉暂停的，等处理完毕再办"}}
 	TerminationNotice = procedure.Stage{Name: "termination_notice", Title: "解除公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
-		Basis: newBasis("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOptions("公告解除合同")}
+		Basis: newBasis("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告解除合同")}
 	TerminationFiling = procedure.Stage{Name: "termination_filing", Title: "解除备案", Segment: "履约", Does: "把解除合同的情况报财政部门；供应商没有正当理由不履行的，一并报告", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("本平台设定：参照"+lawBuy+"第四十七条，7 个工作日内报财政部门", "D"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门", "已报告")}
 	FinalAccount = procedure.Stage{Name: "final_account", Title: "解除后结清", Segment: "履约", Does: "付清已验收的款项，收回多付的预付款", Seat: buyer, EscalateTo: head,

@@ -47,7 +47,7 @@ var (
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true},
-		Options: publishOptions("公告结果，发出通知书")}
+		Options: publishOnlyOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
 		Editing: procedure.Editing{Corrects: true, Writes: append([]string{"qualifications", "survey", "asked", "heard"}, planFields...)},
@@ -68,7 +68,7 @@ var (
 				After: "街道负责人确定下一名候选供应商；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同，附上删去秘密后的合同文本", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOptions("公告合同")}
+		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告合同")}
 	Winner = procedure.Stage{Name: "bond_winner", Title: "退还成交供应商保证金", Segment: "签约", Does: "退还成交供应商的保证金", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: submitOptions("已退还", "已退还")}
 	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,

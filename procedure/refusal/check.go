@@ -14,7 +14,7 @@ import (
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-func findNegativeItem(items []rules.Item, matter string) *rules.Item {
+func findProhibitedItem(items []rules.Item, matter string) *rules.Item {
 	if hits := rules.Of(rules.Match(items, matter), rules.Negative); len(hits) > 0 {
 		return &hits[0].Item
 	}
@@ -27,7 +27,7 @@ func SuggestReason(items []rules.Item, matter string) Reason {
 	switch {
 	case strings.TrimSpace(matter) == "":
 		return ""
-	case findNegativeItem(items, matter) != nil:
+	case findProhibitedItem(items, matter) != nil:
 		return Negative
 	case len(rules.Match(items, matter)) > 0:
 		return ""
@@ -121,7 +121,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 // Receipt returns the text of the 拒绝回执 for a normalised form. It mentions applying for admission only where that is possible.
 // elsewhere are matching items that were admitted for other communities.
 func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item) string {
-	reason, item := f.Reason.Text(), findNegativeItem(items, f.Matter)
+	reason, item := f.Reason.Text(), findProhibitedItem(items, f.Matter)
 	switch {
 	case f.Reason == Negative && item != nil:
 		reason = fmt.Sprintf("属于负面清单第 %s 项「%s」", item.No, item.Title)

@@ -66,7 +66,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	if err := checkYear(now, in); err != nil {
+	if err := prepareYearTable(now, in); err != nil {
 		return nil, err
 	}
 	next, err := now.With(in.Body)
@@ -87,7 +87,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 }
 
 // prepareYearTable gives the holiday table in.Body the next version if it has none, validates it, and refuses a year other than in.Year.
-func checkYear(now *calendar.Calendar, in *yearInput) error {
+func prepareYearTable(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)
 	}
@@ -109,7 +109,7 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	if err := checkYear(now, in); err != nil {
+	if err := prepareYearTable(now, in); err != nil {
 		return nil, err
 	}
 	if err := s.People.SaveCalendarYear(ctx, in.Body); err != nil {

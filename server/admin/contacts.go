@@ -193,7 +193,7 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 }
 
 // setsWorkplaceOfExistingUser reports whether the import sets or proposes a workplace account for a user whom it does not create.
-func (v StaffReport) bindsExisting(change record.Staffing) bool {
+func (v StaffReport) setsWorkplaceOfExistingUser(change record.Staffing) bool {
 	return slices.ContainsFunc(v.Contacts, func(c StaffContact) bool {
 		return c.After.Workplace != "" && !slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })
 	})

@@ -36,7 +36,7 @@ type administeredDistrict struct {
 	versions []record.RuleVersion // newest first, with one more than is shown; never empty
 }
 
-func (d administeredDistrict) inForce() record.RuleVersion { return d.versions[0] }
+func (d administeredDistrict) versionInForce() record.RuleVersion { return d.versions[0] }
 
 // findDistrictRules returns the administered district with code, or the first one if code is empty, with its newest rule versions.
 // If the whole history fits, it ends with an empty version 0, which stands for the rules before any change.
@@ -89,7 +89,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	now := d.inForce()
+	now := d.versionInForce()
 	v := DistrictRules{District: d.Code, Districts: d.all, Version: now.Version, Choices: choicesOf(now.Rules), Versions: []RuleVersionView{}}
 	provinces, err := rules.Provinces()
 	if err != nil {
@@ -161,7 +161,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	if err != nil {
 		return nil, err
 	}
-	now, next := d.inForce().Rules, in.Body.Choices.toDistrictRules()
+	now, next := d.versionInForce().Rules, in.Body.Choices.toDistrictRules()
 	objections, err := next.Check()
 	if err != nil {
 		return nil, err
@@ -215,7 +215,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	if err != nil {
 		return nil, err
 	}
-	now, next := d.inForce(), in.Body.Choices.toDistrictRules()
+	now, next := d.versionInForce(), in.Body.Choices.toDistrictRules()
 	if in.Body.Base != now.Version {
 		return nil, procedure.Conflictf("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
 	}
@@ -271,7 +271,7 @@ func (s *Service) withdrawRuleProposal(ctx context.Context, in *rulesInput) (*re
 	if err != nil {
 		return nil, err
 	}
-	p, _, err := s.Rules.RuleProposal(ctx, d.Code, d.inForce().Version+1)
+	p, _, err := s.Rules.RuleProposal(ctx, d.Code, d.versionInForce().Version+1)
 	if err != nil {
 		return nil, err
 	}

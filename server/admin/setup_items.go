@@ -72,7 +72,7 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 	}
 	packs, err := s.rulesItem(ctx, district)
 	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers, separated), calendarItem(cal, today),
-		listItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
+		taskListItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
 }
 
 // unitsItem returns the setup item that says whether the district has communities and departments.
@@ -175,7 +175,7 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 }
 
 // taskListItem returns the setup item that says whether the district has a task list (清单) for its communities.
-func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
+func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
 		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用起步清单，或者导入本区的。"}
 	switch {

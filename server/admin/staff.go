@@ -95,7 +95,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
-	if v.bindsExisting(change) {
+	if v.setsWorkplaceOfExistingUser(change) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
 			return nil, err
 		}

@@ -24,7 +24,7 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	if err != nil {
 		return err
 	}
-	return c.Save(ctx, h.text(keyUser), token, data, expiry)
+	return c.Save(ctx, h.stringValue(keyUser), token, data, expiry)
 }
 
 // StoredSession is a decoded session from the store.
@@ -41,9 +41,9 @@ func decodeSession(name string, data []byte) (StoredSession, error) {
 	return StoredSession{name, values}, nil
 }
 
-func (h StoredSession) text(key string) string { v, _ := h.values[key].(string); return v }
+func (h StoredSession) stringValue(key string) string { v, _ := h.values[key].(string); return v }
 
-func (h StoredSession) timeOf(key string) time.Time {
+func (h StoredSession) timeValue(key string) time.Time {
 	v, _ := h.values[key].(int64)
 	return time.Unix(v, 0)
 }
@@ -64,12 +64,12 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		if h.text(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.timeOf(keyLastUsed)) < sessionIdle {
+		if h.stringValue(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.timeValue(keyLastUsed)) < sessionIdle {
 			all = append(all, h)
 		}
 	}
 	slices.SortFunc(all, func(a, b StoredSession) int {
-		return cmp.Or(b.timeOf(keyLastUsed).Compare(a.timeOf(keyLastUsed)), b.timeOf(keyStarted).Compare(a.timeOf(keyStarted)), strings.Compare(a.name, b.name))
+		return cmp.Or(b.timeValue(keyLastUsed).Compare(a.timeValue(keyLastUsed)), b.timeValue(keyStarted).Compare(a.timeValue(keyStarted)), strings.Compare(a.name, b.name))
 	})
 	return all, nil
 }
@@ -103,8 +103,8 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
 		clock := s.Clock.Mapping()
-		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.timeOf(keyStarted)), Seen: clock.Case(h.timeOf(keyLastUsed)),
-			From: h.text(keyFrom), Browser: describeBrowser(h.text(keyAgent))}
+		views[i] = OwnSession{ID: h.stringValue(keyID), Here: h.stringValue(keyID) == here, Since: clock.Case(h.timeValue(keyStarted)), Seen: clock.Case(h.timeValue(keyLastUsed)),
+			From: h.stringValue(keyFrom), Browser: describeBrowser(h.stringValue(keyAgent))}
 	}
 	return rest.Answer(views), err
 }
@@ -112,7 +112,7 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	found := false
 	err := s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool {
-		match := h.text(keyID) == in.ID
+		match := h.stringValue(keyID) == in.ID
 		found = found || match
 		return match
 	})
@@ -124,7 +124,7 @@ func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, 
 
 func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Done, error) {
 	here := sessionManager(ctx).GetString(ctx, keyID)
-	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.text(keyID) != here })
+	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.stringValue(keyID) != here })
 }
 
 // User-Agent tokens of browsers and systems, in matching order: most browsers also name the engines that they derive

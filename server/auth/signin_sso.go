@@ -176,7 +176,7 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 	if err != nil || len(bound) > 0 {
 		return cmp.Or(bound...), err
 	}
-	login, err := s.findAccountByLogin(ctx, who.Login)
+	login, err := s.accountIDForLogin(ctx, who.Login)
 	if err != nil {
 		return "", err
 	}
@@ -231,10 +231,10 @@ func (s *Service) endSSOSessions(ctx context.Context, token string) error {
 	users, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	for _, user := range users {
 		err = errors.Join(err, s.EndSessions(ctx, user, func(h StoredSession) bool {
-			if own := h.text(keySSOSession); own != "" && who.Session != "" {
+			if own := h.stringValue(keySSOSession); own != "" && who.Session != "" {
 				return own == who.Session
 			}
-			return h.text(keySSOToken) != "" && who.Subject != ""
+			return h.stringValue(keySSOToken) != "" && who.Subject != ""
 		}))
 	}
 	return err

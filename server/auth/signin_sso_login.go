@@ -20,7 +20,7 @@ func FoldLogin(login string) string {
 
 // accountIDForLogin returns the ID of the account to which an administrator has bound an SSO login, or else the folded login itself,
 // whose account may not exist. In that case it refuses a login that is no valid account name, or whose account is bound to another login.
-func (s *Service) findAccountByLogin(ctx context.Context, login string) (string, error) {
+func (s *Service) accountIDForLogin(ctx context.Context, login string) (string, error) {
 	folded := FoldLogin(login)
 	if user, err := s.Logins.AssignedUser(ctx, folded); err != nil || user != "" {
 		return user, err

@@ -41,13 +41,13 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 		c := row.Case
 		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
-			segment, ended = "", formatMinute(*c.ClosedAt)
+			segment, ended = "", formatDateAndMinute(*c.ClosedAt)
 		}
 		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, describeNextHolder(c), c.NextDay,
-			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatMinute(c.StartedAt), ended, c.Result})
+			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatDateAndMinute(c.StartedAt), ended, c.Result})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
-		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatMinute(f.Now), len(list), cases.MaxExported)}}}
+		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatDateAndMinute(f.Now), len(list), cases.MaxExported)}}}
 	for _, line := range describeFilter(f, kinds[f.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
@@ -61,7 +61,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
-func formatMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
+func formatDateAndMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 // describeNextHolder returns the name of whoever must act next on c, followed by the number of other open tasks, if any.
 func describeNextHolder(c record.Case) string {

@@ -113,7 +113,7 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
-	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatMinute(s.Clock.Now())), files, attachments.attachments, signer, key)
+	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatDateAndMinute(s.Clock.Now())), files, attachments.attachments, signer, key)
 }
 
 // namedPeople matches the logins and names of procedure.Actor and procedure.Holder anywhere in an event's JSON.
@@ -142,7 +142,7 @@ func (s *Service) buildFormAndEventFiles(ctx context.Context, export cases.Expor
 			return nil, err
 		}
 		text, _ := units.Sentence(e)
-		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, formatMinute(e.At), oneLine(text))
+		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, formatDateAndMinute(e.At), oneLine(text))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
 		}
@@ -190,7 +190,7 @@ func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, c
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
-			index = fmt.Appendf(index, "　%s　%s\n", formatMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
+			index = fmt.Appendf(index, "　%s　%s\n", formatDateAndMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
 			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // the person may have acted only in a linked case
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)

@@ -109,7 +109,7 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 	for _, c := range cells {
 		row := rows[c.Unit]
 		if row == nil {
-			row = &DueUnit{Unit: c.Unit, Name: unitName(units, c.Unit), Above: streetNameOf(units, c.Unit)}
+			row = &DueUnit{Unit: c.Unit, Name: unitNameOrCode(units, c.Unit), Above: streetNameOf(units, c.Unit)}
 			rows[c.Unit] = row
 		}
 		row.add(c)
@@ -134,7 +134,7 @@ func (u *DueUnit) add(c record.DueCell) {
 	u.Cells[i].Red += c.Red
 }
 
-func unitName(units map[string]record.Unit, code string) string {
+func unitNameOrCode(units map[string]record.Unit, code string) string {
 	return cmp.Or(units[code].Name, code)
 }
 

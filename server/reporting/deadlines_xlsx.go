@@ -59,10 +59,10 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		{fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。", f.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported)},
 		{"期限：" + column}}}
 	if f.Unit != "" {
-		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitName(units, f.Unit)})
+		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitNameOrCode(units, f.Unit)})
 	}
 	if f.Holder != "" {
-		about.Rows = append(about.Rows, []any{"在谁处：" + unitName(units, f.Holder)})
+		about.Rows = append(about.Rows, []any{"在谁处：" + unitNameOrCode(units, f.Holder)})
 	}
 	title := "期限看板 " + today.String()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about})

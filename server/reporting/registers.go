@@ -160,7 +160,7 @@ func (s *Service) listRegisterRows(ctx context.Context, in *registerRowsInput) (
 
 func registerRowView(row record.RegisterRow, units map[string]record.Unit) RegisterRowView {
 	v := RegisterRowView{
-		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: unitName(units, row.Unit), State: row.State, Values: map[string]string{},
+		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: unitNameOrCode(units, row.Unit), State: row.State, Values: map[string]string{},
 	}
 	for _, cell := range row.Cells {
 		v.Values[cell.Title] = cellText(cell, units)
@@ -181,10 +181,10 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 	var codes []string
 	switch {
 	case c.Type == procedure.FieldUnit && json.Unmarshal(c.Value, &code) == nil:
-		return unitName(units, code)
+		return unitNameOrCode(units, code)
 	case c.Type == procedure.FieldUnits && json.Unmarshal(c.Value, &codes) == nil:
 		for i, code := range codes {
-			codes[i] = unitName(units, code)
+			codes[i] = unitNameOrCode(units, code)
 		}
 		return strings.Join(codes, "、")
 	}

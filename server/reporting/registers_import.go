@@ -222,12 +222,12 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
-	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: importerName(ctx), At: s.Clock.Now()}
+	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: callerNameOrID(ctx), At: s.Clock.Now()}
 	i, err = s.Registers.ImportRegister(ctx, t.district, r.Registered, i, len(earlier), report.Rows)
 	return rest.Answer(i), err
 }
 
-func importerName(ctx context.Context) string {
+func callerNameOrID(ctx context.Context) string {
 	user := access.From(ctx).User
 	return cmp.Or(user.Name, user.ID)
 }
@@ -264,5 +264,5 @@ func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdr
 		return nil, procedure.Errorf(procedure.NotFound, "register.import_not_found", "没有这一次导入，或者它不是本单位导入的。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
-	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, importerName(ctx), s.Clock.Now())
+	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, callerNameOrID(ctx), s.Clock.Now())
 }

@@ -131,10 +131,10 @@ func (s *Service) buildReport(ctx context.Context, in *reportInput) (Performance
 	units := withNamesOn(access.From(ctx).Units(), f.To)
 	v := PerformanceView{From: f.From.String(), To: f.To.String(), Today: today.String(), Kind: in.Kind, Unit: in.Unit}
 	if in.Unit != "" {
-		v.Name = unitName(units, in.Unit)
+		v.Name = unitNameOrCode(units, in.Unit)
 	}
 	tasks, waits := splitTasksAndWaits(sums)
-	v.Figures = figuresOf(tasks)
+	v.Figures = summarizeDurations(tasks)
 	catalog, err := s.Cases.WithDistrictRules(ctx, access.From(ctx).District, s.Cases.Catalog()...)
 	if err != nil {
 		return v, err
@@ -187,7 +187,7 @@ func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *cal
 			return nil, err
 		}
 		tasks, _ := splitTasksAndWaits(sums)
-		months = append(months, MonthFigures{Month: month.String()[:len("2006-01")], Cases: sum(cases), Figures: figuresOf(tasks)})
+		months = append(months, MonthFigures{Month: month.String()[:len("2006-01")], Cases: sum(cases), Figures: summarizeDurations(tasks)})
 	}
 	return months, nil
 }
@@ -242,7 +242,7 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 	rows := make([]UnitFigures, 0, len(by))
 	for _, code := range codesInTreeOrder(units, by) {
 		rows = append(rows, UnitFigures{
-			Unit: code, Name: unitName(units, code), Above: streetNameOf(units, code), Figures: figuresOf(by[code]), OverdueNow: late[code],
+			Unit: code, Name: unitNameOrCode(units, code), Above: streetNameOf(units, code), Figures: summarizeDurations(by[code]), OverdueNow: late[code],
 		})
 	}
 	return rows
@@ -256,11 +256,11 @@ func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units ma
 		if len(own) == 0 && p.Kind != only {
 			continue
 		}
-		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments, Figures: figuresOf(own)}
+		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments, Figures: summarizeDurations(own)}
 		for _, stage := range p.Stages {
 			here := slices.DeleteFunc(slices.Clone(own), func(sum record.SpellSum) bool { return sum.Stage != stage.Name })
 			f := StageFigures{
-				Stage: stage.Name, Title: stage.Title, Segment: stage.Segment, Figures: figuresOf(here), Units: unitFigures(here, units, nil),
+				Stage: stage.Name, Title: stage.Title, Segment: stage.Segment, Figures: summarizeDurations(here), Units: unitFigures(here, units, nil),
 				Shared: sharesClock(p, stage),
 			}
 			f.Limit, f.LimitDays = stagePeriod(p, stage)
@@ -303,7 +303,7 @@ func waitFigures(sums []record.SpellSum) []WaitFigures {
 	}
 	rows := make([]WaitFigures, 0, len(by))
 	for court, waits := range by {
-		f := figuresOf(waits)
+		f := summarizeDurations(waits)
 		rows = append(rows, WaitFigures{Court: court, Count: f.Count, Days: days[court], Median: f.Median, P90: f.P90, Longest: f.Longest})
 	}
 	slices.SortFunc(rows, func(a, b WaitFigures) int {

@@ -24,7 +24,7 @@ func (s histogram) percentile(percent int) int {
 }
 
 // summarizeDurations returns the counts, the median, p90 and longest duration, and the shares late and returned, of tasks or waits.
-func figuresOf(sums []record.SpellSum) (f Figures) {
+func summarizeDurations(sums []record.SpellSum) (f Figures) {
 	days := histogram{}
 	for _, s := range sums {
 		days[s.Days] += s.Count

@@ -105,13 +105,13 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 			c.Answers = append(c.Answers, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
 		}
 	}
-	c.addRequests(desk.Tasks, t)
+	c.addRequestedChanges(desk.Tasks, t)
 	f.Correction, f.Sentence = c, "请您补正：材料不全，或者有的内容要改。"
 	return nil
 }
 
 // addRequestedChanges fills c.Missing and c.Disputed from the answers that sent the case to open's stage since that stage last ended.
-func (c *ResidentCorrection) addRequests(tasks []record.Task, open record.Task) {
+func (c *ResidentCorrection) addRequestedChanges(tasks []record.Task, open record.Task) {
 	since := int64(-1)
 	for _, t := range tasks {
 		if t.Stage == open.Stage && t.Round != open.Round && !t.Unfinished() {

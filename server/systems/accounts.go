@@ -60,7 +60,7 @@ func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccoun
 }
 
 // sessionRights returns what the signed-in user may do with a service account, and whether that user may see the account.
-func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
+func (s *Service) sessionRights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
 	who := access.From(ctx)
 	if who.User.ID == a.Responsible {
 		if may.Issue, err = s.isStillResponsible(ctx, a); err != nil {
@@ -96,7 +96,7 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 	if err != nil {
 		return ctx, a, err
 	}
-	may, sees, err := s.rights(ctx, a)
+	may, sees, err := s.sessionRights(ctx, a)
 	switch {
 	case err != nil:
 		return ctx, a, err
@@ -127,7 +127,7 @@ func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[S
 		return nil, err
 	}
 	for _, a := range all {
-		may, sees, err := s.rights(ctx, a)
+		may, sees, err := s.sessionRights(ctx, a)
 		if err != nil {
 			return nil, err
 		}
@@ -240,16 +240,16 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err, procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
-	if err := s.requireOtherHolder(ctx, old, a); err != nil {
+	if err := s.requireSeparateTokenHolder(ctx, old, a); err != nil {
 		return err
 	}
-	if err := s.requireUniqueName(ctx, a); err != nil {
+	if err := s.requireUniqueNameInDistrict(ctx, a); err != nil {
 		return err
 	}
 	return s.Auth.RequireProof(ctx)
 }
 
-func (s *Service) requireUniqueName(ctx context.Context, a record.ServiceAccount) error {
+func (s *Service) requireUniqueNameInDistrict(ctx context.Context, a record.ServiceAccount) error {
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
 		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)
@@ -261,7 +261,7 @@ func (s *Service) requireUniqueName(ctx context.Context, a record.ServiceAccount
 
 // requireSeparateTokenHolder refuses the signed-in administrator if that user is a's responsible person, or has issued a token of old
 // that is still valid. As with posts, the rule applies only once an administrator, an operator and an auditor are appointed (三员分立).
-func (s *Service) requireOtherHolder(ctx context.Context, old, a record.ServiceAccount) error {
+func (s *Service) requireSeparateTokenHolder(ctx context.Context, old, a record.ServiceAccount) error {
 	if separated, err := s.Access.DutiesSeparated(ctx, a.Area()); err != nil || !separated {
 		return err
 	}

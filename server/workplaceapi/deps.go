@@ -58,12 +58,12 @@ func (s *Service) Module() module.Module {
 	followUp := func(ctx context.Context) error { return s.Link.FollowUp(ctx, s.Clock.Today()) }
 	m.Jobs = []jobs.Job{{Name: "workplace", Title: "核对" + s.Link.Vendor().Title() + "的消息和待办", Every: workplace.FollowEvery, Run: followUp}}
 	if s.Verification != "" {
-		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.serveVerificationFile)}}
+		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.serveDomainVerificationFile)}}
 	}
 	return m
 }
 
-func (s *Service) serveVerificationFile(w http.ResponseWriter, _ *http.Request) {
+func (s *Service) serveDomainVerificationFile(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	_, _ = io.WriteString(w, s.Verification) // the vendor asks again
 }

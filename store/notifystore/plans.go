@@ -61,7 +61,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 			if route != notify.DefaultRoute(k) {
 				plan[k] = route
 			}
-			e.Changes = store.AppendChange(e.Changes, k.Title(), describeRoute(old.Route(k)), describeRoute(route))
+			e.Changes = store.AppendChange(e.Changes, k.Title(), routeAuditText(old.Route(k)), routeAuditText(route))
 		}
 		if len(e.Changes) == 0 {
 			return nil
@@ -77,7 +77,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 	})
 }
 
-func describeRoute(r notify.Route) string {
+func routeAuditText(r notify.Route) string {
 	words := []string{notify.InApp.Title()}
 	if r.Workplace {
 		words = append(words, notify.Workplace.Title())

@@ -40,7 +40,7 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 	if only {
 		q = q.Where(unread)
 	}
-	page, err := deliveryPage(q, newestMessages, after, limit)
+	page, err := readDeliveryPage(q, newestMessages, after, limit)
 	if err != nil || only {
 		return page, err
 	}
@@ -59,10 +59,10 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 
 // CaseDeliveries lists the deliveries about a case, oldest first, a page at a time.
 func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error) {
-	return deliveryPage(r.db.Read(ctx).Where("case_number = ?", number), oldestDeliveries, after, limit)
+	return readDeliveryPage(r.db.Read(ctx).Where("case_number = ?", number), oldestDeliveries, after, limit)
 }
 
-func deliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
+func readDeliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
 	rows, next, err := db.ReadPage(o, q, after, limit, func(d deliveryRow) (int64, string) { return d.N, d.ID })
 	if err != nil {
 		return record.Page[notify.Delivery]{}, err

@@ -123,7 +123,7 @@ func (r *Reader) IncidentCases(
 			return err
 		}
 		page.Next = next
-		page.Items, err = withCaseTitles(tx, rows)
+		page.Items, err = readAffectedWithTitles(tx, rows)
 		return err
 	})
 	return page, db.Wrap(err, "read the cases of the incident")
@@ -138,7 +138,7 @@ func visibleAffectedCases(s record.Scope) clause.Expr {
 		store.VisibleCases(s, affectedTable, "case_number"))
 }
 
-func withCaseTitles(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
+func readAffectedWithTitles(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
 	numbers := db.Map(rows, func(row affectedRow) string { return row.CaseNumber })
 	cases, err := store.ReadCases(tx, numbers)
 	if err != nil {
@@ -170,7 +170,7 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 				rows = append(rows, affectedRow{Incident: f.ID, CaseNumber: number, Task: task})
 			}
 		}
-		all, err := withCaseTitles(tx, rows)
+		all, err := readAffectedWithTitles(tx, rows)
 		for i, row := range rows[:len(all)] {
 			first[row.Incident] = append(first[row.Incident], all[i])
 		}

@@ -100,20 +100,20 @@ func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
 func (r *Reader) DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error) {
 	q := r.delegationQuery(ctx).Where("to_user = ? AND revoked = ?", user, db.Never).
 		Where("begin_day <= ? AND end_day >= ?", day, day)
-	return r.readDelegations(ctx, q)
+	return r.readDelegationsWithTitles(ctx, q)
 }
 
 // DelegationsOf returns all delegations that a user has received, including future and revoked ones, newest first.
 func (r *Reader) DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error) {
-	return r.readDelegations(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))
+	return r.readDelegationsWithTitles(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))
 }
 
 // DelegationsFrom returns all delegations a user ever gave, newest first.
 func (r *Reader) DelegationsFrom(ctx context.Context, user string) ([]record.Delegation, error) {
-	return r.readDelegations(ctx, r.delegationQuery(ctx).Where("from_user = ?", user))
+	return r.readDelegationsWithTitles(ctx, r.delegationQuery(ctx).Where("from_user = ?", user))
 }
 
-func (r *Reader) readDelegations(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
+func (r *Reader) readDelegationsWithTitles(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
 	return db.List(q, "delegations", func(row delegationRow) (record.Delegation, error) {
 		d, err := row.delegation()
 		if err != nil {

@@ -137,11 +137,11 @@ func (s *Store) DropFactor(ctx context.Context, user string) error {
 		if err := recordUnapprovedReset(tx, user, record.ControlFactor); err != nil {
 			return err
 		}
-		return dropFactor(tx, user)
+		return deleteAndAuditFactor(tx, user)
 	})
 }
 
-func dropFactor(tx *gorm.DB, user string) error {
+func deleteAndAuditFactor(tx *gorm.DB, user string) error {
 	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}

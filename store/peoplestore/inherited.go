@@ -44,7 +44,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 }
 
 // requireUnmergedUnit refuses if the unit of the post p has been merged, because its posts then follow those of its successor.
-func requireOwnPost(tx *gorm.DB, p postRow) error {
+func requireUnmergedUnit(tx *gorm.DB, p postRow) error {
 	units, err := store.UnitsByCode(tx, []string{p.Unit})
 	if u := units[p.Unit]; err == nil && u.MergedInto != "" {
 		return db.Conflict("unit.merged", "「%s」已经合并，它的岗位随并入单位的岗位任免。请在并入的单位办理", u.Name)

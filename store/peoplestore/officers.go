@@ -119,7 +119,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 		}
 		return nil
 	case w.Ends != "":
-		return endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
+		return endPostUnlessEnded(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
 	case w.Disable, w.Enable:
 		return s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
 	case w.Identity != nil:
@@ -137,7 +137,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 		if err := notifyOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err != nil {
 			return err
 		}
-		return dropFactor(tx, w.User)
+		return deleteAndAuditFactor(tx, w.User)
 	}
 	if err := notifyOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err != nil {
 		return err
@@ -146,7 +146,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 }
 
 // endPostUnlessEnded calls endPost to make day the last day of a post, unless its term already ends on or before that day.
-func endOpenPost(tx *gorm.DB, id, day string) error {
+func endPostUnlessEnded(tx *gorm.DB, id, day string) error {
 	var ended int64
 	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {
 		return fmt.Errorf("read the post: %w", err)

@@ -38,7 +38,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkCustomDuty(tx, p); err != nil {
 		return err
 	}
-	if err := requireOwnPost(tx, row); err != nil {
+	if err := requireUnmergedUnit(tx, row); err != nil {
 		return err
 	}
 	var old postRow
@@ -101,7 +101,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err != nil {
 		return err
 	}
-	if err := requireOwnPost(tx, old); err != nil {
+	if err := requireUnmergedUnit(tx, old); err != nil {
 		return err
 	}
 	now := old

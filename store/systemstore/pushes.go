@@ -65,7 +65,7 @@ func (s *Store) QueuePushes(ctx context.Context, sub record.Subscription, to int
 // QueueTestPush queues a test push for a service account's subscription, and ends any delay that the receiver has asked for.
 func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push, now time.Time) error {
 	return s.withSubscription(ctx, account, p.Subscription, "发送测试事件", func(tx *gorm.DB, sub record.Subscription) ([]record.AuditChange, error) {
-		if err := endPause(tx, sub.ID); err != nil {
+		if err := endReceiverDelay(tx, sub.ID); err != nil {
 			return nil, err
 		}
 		p.Position = sub.Position
@@ -74,7 +74,7 @@ func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push
 }
 
 // endReceiverDelay ends the delay that a subscription's receiver has asked for. It does not resume a paused subscription.
-func endPause(tx *gorm.DB, subscription string) error {
+func endReceiverDelay(tx *gorm.DB, subscription string) error {
 	result := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0)
 	return db.ErrorOf(result, "end the pause of the subscription")
 }
@@ -135,7 +135,7 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 // tests. It ends any delay that the receiver has asked for, and returns the number of pushes.
 func (s *Store) ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (n int64, err error) {
 	err = s.withSubscription(ctx, account, subscription, "重发事件", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
-		if err := endPause(tx, subscription); err != nil {
+		if err := endReceiverDelay(tx, subscription); err != nil {
 			return nil, err
 		}
 		q := tx.Model(&pushRow{}).Where("subscription = ?", subscription)

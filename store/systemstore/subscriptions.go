@@ -78,7 +78,7 @@ func (r *Reader) readSubscription(q *gorm.DB, account, id string) (record.Subscr
 	return found[0], nil
 }
 
-func (s *Store) encryptTarget(sub record.Subscription) (string, error) {
+func (s *Store) encryptURLAndSecrets(sub record.Subscription) (string, error) {
 	text, err := db.Encode(subscriptionTarget{sub.URL, sub.Secret, sub.Former, sub.FormerUntil})
 	if err != nil {
 		return "", err
@@ -89,7 +89,7 @@ func (s *Store) encryptTarget(sub record.Subscription) (string, error) {
 // CreateSubscription stores and audits a subscription to the events after sub.Position. It refuses a URL that the account has
 // already subscribed, and more than maxSubscriptions.
 func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription) error {
-	target, err := s.encryptTarget(sub)
+	target, err := s.encryptURLAndSecrets(sub)
 	if err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func (s *Store) ChangeSubscription(ctx context.Context, account, id, what string
 	return s.withSubscription(ctx, account, id, what, func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
 		sub := old
 		change(&sub)
-		target, err := s.encryptTarget(sub)
+		target, err := s.encryptURLAndSecrets(sub)
 		if err != nil {
 			return nil, err
 		}

@@ -58,7 +58,7 @@ func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer,
 	return err
 }
 
-func displayWidth(text string) (n int) {
+func terminalColumns(text string) (n int) {
 	for _, r := range text {
 		switch kind := width.LookupRune(r).Kind(); {
 		case kind == width.EastAsianWide || kind == width.EastAsianFullwidth:
@@ -76,19 +76,19 @@ func printTable(w io.Writer, rows [][]string) {
 	for _, row := range rows {
 		for i := range row {
 			row[i] = cmp.Or(sanitize(row[i]), "-")
-			widths[i] = max(widths[i], displayWidth(row[i]))
+			widths[i] = max(widths[i], terminalColumns(row[i]))
 		}
 	}
 	for _, row := range rows {
 		line := ""
 		for i, cell := range row {
-			line += cell + strings.Repeat(" ", widths[i]-displayWidth(cell)+2)
+			line += cell + strings.Repeat(" ", widths[i]-terminalColumns(cell)+2)
 		}
 		fmt.Fprintln(w, strings.TrimRight(line, " "))
 	}
 }
 
-func formatTime(at time.Time) string { return at.In(calendar.Zone).Format("2006-01-02 15:04") }
+func formatChinaTime(at time.Time) string { return at.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 func printCases(w io.Writer, list []record.Case) {
 	if len(list) == 0 {
@@ -97,7 +97,7 @@ func printCases(w io.Writer, list []record.Case) {
 	}
 	rows := [][]string{{"编号", "对方编号", "状态", "发起时间", "当前环节", "标题"}}
 	for _, c := range list {
-		rows = append(rows, []string{c.Number, c.Reference, c.StateName, formatTime(c.StartedAt), c.NextTitle, c.Title})
+		rows = append(rows, []string{c.Number, c.Reference, c.StateName, formatChinaTime(c.StartedAt), c.NextTitle, c.Title})
 	}
 	printTable(w, rows)
 }
@@ -108,7 +108,7 @@ func printCase(w io.Writer, d caseDetail) {
 	if c.Reference != "" {
 		rows = append(rows, []string{"对方编号", c.Reference})
 	}
-	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", formatTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
+	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", formatChinaTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
 		[]string{"状态", c.StateName})
 	if c.State.Open() {
 		rows = append(rows, []string{"进展", d.Sentence.Text})
@@ -119,7 +119,7 @@ func printCase(w io.Writer, d caseDetail) {
 		}
 	}
 	for _, r := range d.Replies {
-		rows = append(rows, []string{"答复", formatTime(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
+		rows = append(rows, []string{"答复", formatChinaTime(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
 	}
 	if c.Result != "" {
 		rows = append(rows, []string{"结果", c.Result})

@@ -154,18 +154,18 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 }
 
 func printEvent(w io.Writer, e cases.EventView) {
-	fmt.Fprintln(w, formatTime(e.At)+"  "+sanitize(strings.TrimSpace(e.Text+" "+e.Note)))
+	fmt.Fprintln(w, formatChinaTime(e.At)+"  "+sanitize(strings.TrimSpace(e.Text+" "+e.Note)))
 }
 
 func printFeedEvent(w io.Writer, e events.FeedEvent) {
-	words := []string{formatTime(e.Timestamp)}
+	words := []string{formatChinaTime(e.Timestamp)}
 	for _, more := range []string{e.Data.Case, events.Title(e.Type), e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
 		if more != "" {
 			words = append(words, more)
 		}
 	}
 	if e.Data.KeptUntil != nil {
-		words = append(words, formatTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
+		words = append(words, formatChinaTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
 	}
 	fmt.Fprintln(w, sanitize(strings.Join(words, "  ")))
 }

@@ -87,7 +87,7 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 	if err != nil {
 		return err
 	}
-	if err := printSummary(out, report.Summary); err != nil {
+	if err := printSummaryOrRefuse(out, report.Summary); err != nil {
 		return err
 	}
 	for _, w := range report.Wordless {

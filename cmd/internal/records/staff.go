@@ -84,7 +84,7 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	if err != nil {
 		return none, err
 	}
-	if err := printSummary(out, r.Summary); err != nil {
+	if err := printSummaryOrRefuse(out, r.Summary); err != nil {
 		return none, err
 	}
 	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)

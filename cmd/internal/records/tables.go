@@ -43,7 +43,7 @@ func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table
 }
 
 // printSummaryOrRefuse prints how a table was read, and returns an error if the table has open questions or rejected rows.
-func printSummary(out io.Writer, s table.Summary) error {
+func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 	if err := requireAnswers(out, s.Questions); err != nil {
 		return err
 	}

@@ -77,9 +77,9 @@ func Read(name string, content []byte, answers map[string]string, register Regis
 func (r *reader) noteIgnoredColumns() {
 	fields := r.fields()
 	for i, c := range fields {
-		if r.isKey(c.Field) && c.Private && r.table.Has[i] {
+		if r.isKeyField(c.Field) && c.Private && r.table.Has[i] {
 			r.table.Note("", 0, "“%s”只用来认出同一条，号码不存入台账", c.Title)
-		} else if r.isKey(c.Field) && !r.table.Has[i] && len(r.table.Rows) > 0 {
+		} else if r.isKeyField(c.Field) && !r.table.Has[i] && len(r.table.Rows) > 0 {
 			r.table.Note("", 0, "文件里没有“%s”：每一行各占一条，以后的办件不会并入", c.Title)
 		}
 	}
@@ -120,11 +120,11 @@ func (r *reader) readLine(row *table.Row) *line {
 			continue
 		}
 		row.Cells[i] = (table.Cell{Text: shown})
-		if r.isKey(c.Field) {
+		if r.isKeyField(c.Field) {
 			l.ImportedRow.Number = shown
 		}
 		if isImported(c) {
-			l.Values[c.Field] = mustEncodeJSON(value)
+			l.Values[c.Field] = encodeJSONOrNil(value)
 		}
 	}
 	if name := row.Text(r.layout.unit); name != "" {

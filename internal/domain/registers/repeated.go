@@ -63,7 +63,7 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool { return len(r.changedHeadings(l, old)) == 0 }); {
 		case i < 0:
 			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，内容不同；这一行另记一条", table.Shorten(l.Text(0)))
-		case r.table.Has[r.layout.source] || r.askSame(l, "stored", "台账里已有的一条"): // an export has nothing but stored rows
+		case r.table.Has[r.layout.source] || r.confirmDuplicate(l, "stored", "台账里已有的一条"): // an export has nothing but stored rows
 			l.LeaveOut("台账里已有，内容相同")
 			alike[i] = alike[0]
 			byName[name] = alike[1:]
@@ -74,7 +74,7 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 
 // confirmDuplicate asks whether the keyless line l duplicates another row, and returns false only if the user says that they differ.
 // The argument about is the question's key: lines with the same key share one answer. other names the other row in Chinese.
-func (r *reader) askSame(l *line, about, other string) bool {
+func (r *reader) confirmDuplicate(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
 		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
 		Choices: []table.Choice{{Value: "same", Label: "是同一条，不再导入"}, {Value: "other", Label: "是另一条，照样导入"}},
@@ -103,7 +103,7 @@ func (r *reader) handleDuplicates(lines []*line) {
 		case r.contentKey(earlier) != r.contentKey(l):
 			earlier.Reject(key, "和%s是同一条，内容却不同，请只留一行", l.At())
 			l.Reject(key, "和%s是同一条，内容却不同，请只留一行", earlier.At())
-		case l.id != "" || r.askSame(l, "file", earlier.At()):
+		case l.id != "" || r.confirmDuplicate(l, "file", earlier.At()):
 			l.LeaveOut("和%s重复", earlier.At())
 		}
 	}

@@ -53,7 +53,9 @@ var (
 // Template returns the empty table of a register as an .xlsx file.
 func Template(r Register) ([]byte, error) { return table.Template(r.buildLayout().Spec, "xlsx") }
 
-func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
+func (r Register) isKeyField(field string) bool {
+	return r.Key == procedure.KeyField && field == r.KeyField
+}
 
 // isImported reports whether a column's values are imported. Private columns, sub-tables and attachments are not.
 func isImported(c procedure.Column) bool {
@@ -73,14 +75,14 @@ func (r Register) buildLayout() layout {
 	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
 	for i, c := range r.fields() {
-		if isImported(c) || r.isKey(c.Field) {
+		if isImported(c) || r.isKeyField(c.Field) {
 			l.add(r.tableColumn(c))
 		} else {
 			l.ignored = append(l.ignored, i)
 			l.add(ignoredColumn(c.Title, c.Type, c.Unit))
 		}
 	}
-	r.completeSubject(&l.Columns[0])
+	r.configureNameColumn(&l.Columns[0])
 	unit := table.Column{Head: l.unusedHeading("记入单位"), Kind: table.Label, Extra: len(r.importableUnits()) < 2, Words: dropListNames(r.importableUnits()),
 		Note: "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name}
 	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
@@ -120,7 +122,7 @@ func (r Register) states() []string {
 }
 
 // configureNameColumn makes c, the column that names a row, required, adds its other headings, and lets it accept stored people's names.
-func (r Register) completeSubject(c *table.Column) {
+func (r Register) configureNameColumn(c *table.Column) {
 	c.Required, c.Also = true, []string{"名称"}
 	if r.Columns[0].NamesPerson() {
 		known := map[string]string{} // a name that the register has is not questioned again
@@ -152,7 +154,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 		titles[i] = choice.Title
 	}
 	switch {
-	case r.isKey(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
+	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
 		c.Kind, c.Also = table.Document, documentHeads
 		if of.Private {
 			c.Note = "只用来认出同一条，号码不存入台账"

@@ -25,7 +25,7 @@ func cellText(c record.RegisterCell) string {
 	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
 }
 
-func mustEncodeJSON(value any) json.RawMessage {
+func encodeJSONOrNil(value any) json.RawMessage {
 	raw, _ := json.Marshal(value) // strings, integers and booleans
 	return raw
 }
@@ -124,7 +124,7 @@ func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })
 	}
 	for _, number := range candidates {
-		if len(r.Definition.CheckPast(map[string]json.RawMessage{f.Name: mustEncodeJSON(number)}, r.Today)) == 0 {
+		if len(r.Definition.CheckPast(map[string]json.RawMessage{f.Name: encodeJSONOrNil(number)}, r.Today)) == 0 {
 			if number != whole {
 				r.table.Note(row.Sheet, row.Number, "%s只能记一个号码，记了 %s", f.Title, number)
 			}

@@ -30,19 +30,19 @@ type Reading struct {
 
 // Read records that the caller reads or searches the roll of a case, at most once a day.
 func (r Readings) Read(ctx context.Context, c record.Case) error {
-	return r.WriteDailyAudit(ctx, accessEntry(c, "查看名单"))
+	return r.WriteDailyAudit(ctx, rollAccessAuditEntry(c, "查看名单"))
 }
 
 // Print records in the audit log that the caller prints names from c's roll; what is the document's name, and after the page cursor.
 // A request for the first page (after is empty) is always recorded, one for a later page at most once a day.
 func (r Readings) Print(ctx context.Context, c record.Case, what, after string) error {
 	if after == "" {
-		return r.WriteAudit(ctx, accessEntry(c, "打印"+what))
+		return r.WriteAudit(ctx, rollAccessAuditEntry(c, "打印"+what))
 	}
-	return r.WriteDailyAudit(ctx, accessEntry(c, "打印"+what))
+	return r.WriteDailyAudit(ctx, rollAccessAuditEntry(c, "打印"+what))
 }
 
-func accessEntry(c record.Case, what string) record.AuditEntry {
+func rollAccessAuditEntry(c record.Case, what string) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditRoll, What: what, Thing: c.Number, Name: c.Title}
 }
 

@@ -10,7 +10,7 @@ import (
 
 // askAmbiguousUnit asks whether a row with an ambiguous unit name means the same unit as the row above, and if so writes that unit's code
 // into the row. It returns false only while the question is unanswered.
-func (r *reader) askNamesake(row *table.Row, above placedRow) bool {
+func (r *reader) askAmbiguousUnit(row *table.Row, above placedRow) bool {
 	namesakes := r.unitsNamed(row.Cells[unitName])
 	if len(namesakes) < 2 || row.Cells[unitCode].Text != "" || row.Cells[unitParent].Text != "" ||
 		!slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.unit.Code }) {

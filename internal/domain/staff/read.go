@@ -62,7 +62,7 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 	r.addUnits(rows)
 	var placed []placedRow
 	for _, row := range rows {
-		if len(placed) > 0 && !r.askNamesake(row, placed[len(placed)-1]) {
+		if len(placed) > 0 && !r.askAmbiguousUnit(row, placed[len(placed)-1]) {
 			continue
 		}
 		if unit, found := r.findUnit(row); found {

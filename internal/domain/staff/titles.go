@@ -69,7 +69,7 @@ func (r *reader) titleQuestion(u unknownTitle) table.Question {
 	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool { return !fits(role) })
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办点名交给他的事"}}
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
-		choices = append(choices, table.Choice{Value: asNew + string(role), Label: "新设岗位，" + dutyLabel(role)})
+		choices = append(choices, table.Choice{Value: asNew + string(role), Label: "新设岗位，" + dutyChoiceLabel(role)})
 	}
 	for _, role := range duties {
 		choices = append(choices, table.Choice{Value: asBuiltIn + string(role), Label: "就是内置岗位「" + role.Title() + "」"})
@@ -88,7 +88,7 @@ func (r *reader) titleQuestion(u unknownTitle) table.Question {
 		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
 }
 
-func dutyLabel(role procedure.Role) string {
+func dutyChoiceLabel(role procedure.Role) string {
 	return cmp.Or(map[procedure.Role]string{
 		procedure.Assistant:      "代拟：填好以后交负责人签发",
 		procedure.UnitReader:     "本单位查阅：只看不办",

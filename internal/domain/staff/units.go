@@ -21,7 +21,7 @@ var parentLevel = map[procedure.Level]procedure.Level{
 // addUnits indexes the known units by name, then adds to the report the new units that the rows fully describe, parents first.
 func (r *reader) addUnits(rows []*table.Row) {
 	for _, u := range r.known.Units {
-		r.indexByName(u)
+		r.indexGovernedUnit(u)
 	}
 	for _, level := range []procedure.Level{procedure.District, procedure.Department, procedure.Street, procedure.Community} {
 		for _, row := range rows {
@@ -30,13 +30,13 @@ func (r *reader) addUnits(rows []*table.Row) {
 			}
 			if u, _, why := r.parseNewUnit(row); why == "" {
 				r.Units, r.known.Units[u.Code] = append(r.Units, u), u
-				r.indexByName(u)
+				r.indexGovernedUnit(u)
 			}
 		}
 	}
 }
 
-func (r *reader) indexByName(u record.Unit) {
+func (r *reader) indexGovernedUnit(u record.Unit) {
 	for _, name := range []string{u.Name, u.OwnName} {
 		name = identity.FoldName(name)
 		if name != "" && strings.HasPrefix(u.Path, r.known.Area) {

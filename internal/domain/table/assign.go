@@ -63,7 +63,7 @@ func (b *block) sample(at int) string {
 // cells, and then removes the column from b.missing. It may ask the user about a section title.
 func (f *finder) inferFromTitles(b *block) {
 	for i, c := range f.spec.Columns {
-		if !isRequiredWord(c) {
+		if !isRequiredWordColumn(c) {
 			continue
 		}
 		word := c.Meaning(bareTitle(b.sheet))
@@ -158,7 +158,7 @@ func (f *finder) askMissing(b *block, all []*block) {
 		case answer == bySheet:
 			b.fixed[i], b.named = b.sheet, !alarmingText.MatchString(b.sheet)
 		case answer == byTitle:
-			b.fixed[i] = b.titlePart()
+			b.fixed[i] = b.buildingOrGroupInTitle()
 		case answer == bySection:
 			f.readSections(b, i)
 		case answer != "":
@@ -176,7 +176,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	if c.PerSheet && c.Kind != Word && b.sheet != "" {
 		choices = append(choices, Choice{Value: bySheet, Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet))})
 	}
-	if part := b.titlePart(); c.PerSheet && c.Kind == Text && part != "" {
+	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
 		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
 	}
 	words := strings.Fields(c.Default)
@@ -200,7 +200,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
 
 // buildingOrGroupInTitle returns the building or residents' group that a title above the headings names, such as 3号楼, or "".
-func (b *block) titlePart() string {
+func (b *block) buildingOrGroupInTitle() string {
 	for _, l := range b.above {
 		if part := titledPart.FindString(lineText(l)); part != "" {
 			return part

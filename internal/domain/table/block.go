@@ -190,7 +190,7 @@ func (f *finder) matchColumns(b *block) {
 	for _, l := range b.lines {
 		width = max(width, len(l.cells))
 	}
-	if i := slices.IndexFunc(f.spec.Columns, isRequiredWord); i >= 0 && b.columns[i] == nil {
+	if i := slices.IndexFunc(f.spec.Columns, isRequiredWordColumn); i >= 0 && b.columns[i] == nil {
 		if b.ticked = f.tickColumns(b.heads); b.ticked != nil {
 			b.missing = slices.DeleteFunc(b.missing, func(missing int) bool { return missing == i })
 		}
@@ -202,12 +202,12 @@ func (f *finder) matchColumns(b *block) {
 	}
 }
 
-func isRequiredWord(c Column) bool { return c.Required && c.Kind == Word }
+func isRequiredWordColumn(c Column) bool { return c.Required && c.Kind == Word }
 
 // tickColumns returns, by column of the sheet, the headings that are values of the first required Word column: 职责, 协助 and 负面, of
 // which each row ticks one. It returns nil if there are fewer than two.
 func (f *finder) tickColumns(heads []heading) map[int]string {
-	i, words := slices.IndexFunc(f.spec.Columns, isRequiredWord), map[int]string{}
+	i, words := slices.IndexFunc(f.spec.Columns, isRequiredWordColumn), map[int]string{}
 	for at, h := range heads {
 		if i >= 0 && h != nil && f.spec.Columns[i].Meaning(h[len(h)-1]) != "" {
 			words[at] = f.spec.Columns[i].Meaning(h[len(h)-1])

@@ -67,7 +67,7 @@ func (t *Table) tidyCells() {
 // tidyText removes format characters, and writes a phone's + as 00. Except in Prose, line breaks are removed or become separators.
 func (c Column) tidyText(text string) string {
 	if strings.ContainsFunc(text, isFormatCharacter) {
-		text = strings.TrimFunc(text, func(r rune) bool { return isFormatCharacter(r) || isBlank(r) })
+		text = strings.TrimFunc(text, func(r rune) bool { return isFormatCharacter(r) || isSpaceOrBOM(r) })
 		text = strings.Map(func(r rune) rune {
 			if isFormatCharacter(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) { // within a text it changes what one reads
 				return -1

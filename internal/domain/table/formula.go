@@ -9,14 +9,14 @@ import (
 // formulaSigns start a formula in one spreadsheet or another, also in full width; a tab or line break hides one.
 const formulaSigns = "=+-@＝＋－＠\t\r\n"
 
-func startsFormula(text string) bool {
+func startsWithFormulaSign(text string) bool {
 	first := []rune(text)
 	return len(first) > 0 && strings.ContainsRune(formulaSigns, first[0])
 }
 
 // FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula after an export, and otherwise "".
 func (c Cell) FormulaRisk() string {
-	if c.Number || !startsFormula(c.Text) {
+	if c.Number || !startsWithFormulaSign(c.Text) {
 		return ""
 	}
 	return fmt.Sprintf("以“%s”开头，会被电子表格当作公式", string([]rune(c.Text)[:1]))
@@ -25,7 +25,7 @@ func (c Cell) FormulaRisk() string {
 // SafeCell escapes a text against formula injection by prefixing an apostrophe where needed. Every text cell of an
 // export (.csv or .xlsx) goes through it.
 func SafeCell(text string) string {
-	if startsFormula(text) || startsFormula(strings.TrimSpace(text)) {
+	if startsWithFormulaSign(text) || startsWithFormulaSign(strings.TrimSpace(text)) {
 		return "'" + text
 	}
 	return text

@@ -93,7 +93,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 			row.rejectUnusable(column, "有一个姓名写着“"+Shorten(name)+"”，请写出是谁")
 		case identity.IsPlaceholderName(name):
 			row.rejectUnusable(column, "“"+Shorten(name)+"”不是姓名，请写出是谁")
-		case identity.EndsInAndOthers(name) || strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askOthers(row, column, name):
+		case identity.EndsInAndOthers(name) || strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askEndsInAndOthers(row, column, name):
 			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
 		}
 	}
@@ -107,7 +107,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 }
 
 // askEndsInAndOthers asks whether the 等 at the end of a name means "and others". It returns true only if the user has said so.
-func (t *Table) askOthers(row *Row, column int, name string) bool {
+func (t *Table) askEndsInAndOthers(row *Row, column int, name string) bool {
 	answer, _ := t.Ask(Question{
 		Row: row.Number, Column: t.Head(column), About: "others\n" + name,
 		Text:    row.At() + "的“" + Shorten(name) + "”，是一个人的姓名，还是另外还有人没有写出？",

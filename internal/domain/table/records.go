@@ -54,7 +54,7 @@ func (f *finder) findRecords(b *block) {
 		b.sections = append(b.sections, current)
 	}
 	if n := len(b.above); n > 0 && countFilled(b.above[n-1]) == 1 {
-		if title := b.ownCells(b.above[n-1], true)[0].Text; b.stacked || f.isSectionTitle(title) {
+		if title := b.ownCells(b.above[n-1], true)[0].Text; b.stacked || f.looksLikeSectionTitle(title) {
 			begin(title, b.above[n-1].number)
 		}
 	}
@@ -147,7 +147,7 @@ func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	case !slices.ContainsFunc(own, func(c placedCell) bool { return !unit.MatchString(removeSpaces(c.Text)) }):
 		return "是表头的单位，没有读", ""
 	case spans || lone && f.isSection(b, l, own[0], complete):
-		if repeatsLine(b.above, *l) && !f.isSectionTitle(first) {
+		if repeatsLine(b.above, *l) && !f.looksLikeSectionTitle(first) {
 			return "是重复的标题，没有读", ""
 		}
 		return "", own[0].Text
@@ -197,8 +197,8 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	case f.isRequiredColumnWord(text):
 		return true
 	case !complete:
-		return f.isSectionTitle(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
-	case !f.isSectionTitle(text):
+		return f.looksLikeSectionTitle(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
+	case !f.looksLikeSectionTitle(text):
 		return false
 	}
 	answer, _ := f.Ask(Question{
@@ -209,14 +209,14 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	return answer != "no"
 }
 
-func (f *finder) isSectionTitle(text string) bool {
+func (f *finder) looksLikeSectionTitle(text string) bool {
 	text = removeSpaces(text)
 	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.isRequiredColumnWord(text)
 }
 
 // isRequiredColumnWord reports whether a title stands for one of the allowed values of a required Word column, such as 负面清单.
 func (f *finder) isRequiredColumnWord(title string) bool {
-	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isRequiredWord(c) && c.Meaning(bareTitle(title)) != "" })
+	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isRequiredWordColumn(c) && c.Meaning(bareTitle(title)) != "" })
 }
 
 // repeatsHeadings reports whether a line repeats a row of the headings, as on a later page.

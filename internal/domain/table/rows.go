@@ -28,7 +28,7 @@ func (f *finder) readBlocks(all []*block) {
 // readBlock appends b's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through text and remarks.
 func (f *finder) readBlock(b *block) {
 	f.noteLayout(b)
-	erase := f.askStruck(b)
+	erase := f.askEraseStruck(b)
 	first, hidden, empty := len(f.all), 0, 0
 	for n, r := range b.records {
 		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false)}
@@ -117,7 +117,7 @@ func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 				cells[i].Fault = cells[i].Fault || c.Fault
 			}
 		}
-		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWord) {
+		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWordColumn) {
 			cells[i].Text = b.tickedWords(r)
 		}
 		if implied := b.impliedValue(r, i); cells[i] == (Cell{}) && implied != "" {
@@ -174,7 +174,7 @@ func (b *block) hasStruckText(r record) bool {
 }
 
 // askEraseStruck asks about b's struck-through text, and reports whether to erase it: true unless b has none or the user keeps it.
-func (f *finder) askStruck(b *block) bool {
+func (f *finder) askEraseStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
 		if b.hasStruckText(r) {

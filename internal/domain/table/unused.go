@@ -195,7 +195,7 @@ func (f *finder) askColumn(blocks []*block, at int) {
 	}
 	f.askEachValue(&m, c, alarmingText.MatchString)
 	if !dismissed && (c.kind == Text || c.kind == Document && at != b.declined) || alarmingText.MatchString(c.key) {
-		if column := f.askAllValues(&m, c, f.absentTexts(b)); column >= 0 {
+		if column := f.askAllValues(&m, c, f.absentTextColumns(b)); column >= 0 {
 			f.takeColumn(blocks, column, at)
 		}
 	}
@@ -205,7 +205,7 @@ func (f *finder) askColumn(blocks []*block, at int) {
 }
 
 // absentTextColumns returns the Spec's Label and Prose columns, other than Extra ones, that a block lacks.
-func (f *finder) absentTexts(b *block) (columns []int) {
+func (f *finder) absentTextColumns(b *block) (columns []int) {
 	for i, c := range f.spec.Columns {
 		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.hasColumn(i) {
 			columns = append(columns, i)

@@ -34,14 +34,14 @@ func trimValue(text string) string {
 	if strings.Contains(text, "&nbsp;") { // of a list that was copied from a page
 		text = strings.ReplaceAll(text, "&nbsp;", " ")
 	}
-	text = strings.TrimFunc(text, isBlank)
+	text = strings.TrimFunc(text, isSpaceOrBOM)
 	if inner, ok := strings.CutPrefix(text, `="`); ok {
 		if inner, ok = strings.CutSuffix(inner, `"`); ok && !strings.Contains(inner, `"`) {
 			return trimValue(inner)
 		}
 	}
 	if inner, ok := strings.CutPrefix(text, "'"); ok {
-		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), isBlank)
+		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), isSpaceOrBOM)
 	}
 	return text
 }
@@ -53,7 +53,7 @@ func isErrorValue(text string) bool {
 	return strings.HasPrefix(text, "#") && errorValue.MatchString(text)
 }
 
-func isBlank(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
+func isSpaceOrBOM(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
 
 // Shorten prepares a text for a message: it cuts it to 60 characters and replaces invisible characters by dots.
 func Shorten(text string) string {

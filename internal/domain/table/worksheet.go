@@ -158,7 +158,7 @@ func (s *sheetReader) endCell() error {
 	case kind == "" || kind == "n":
 		c = format.numberCell(value, s.book.from1904)
 	case kind == "b":
-		c = booleanCell(value)
+		c = yesNoCell(value)
 	case kind == "d":
 		c = format.dateCell(value)
 	case kind == "e":
@@ -174,7 +174,7 @@ func (s *sheetReader) endCell() error {
 	return s.grid.put(s.at, c, format.unstruckText(c.Text))
 }
 
-func booleanCell(value string) Cell {
+func yesNoCell(value string) Cell {
 	if isTrue(value) {
 		return Cell{Text: "是"}
 	}

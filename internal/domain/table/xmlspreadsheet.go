@@ -163,7 +163,7 @@ func (x *xmlSpreadsheet) endCell() error {
 	case "DateTime":
 		c = format.dateCell(value)
 	case "Boolean":
-		c = booleanCell(value)
+		c = yesNoCell(value)
 	case "Error":
 		c.Fault = true
 	}

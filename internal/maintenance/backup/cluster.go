@@ -73,7 +73,7 @@ func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to stri
 	}
 	defer bucket.Close()
 	if err := datadir.CheckBackupDir(cfg.BlobURL, filepath.Dir(to)); err != nil {
-		return errNotWritten(ctx, err)
+		return wrapBackupNotWritten(ctx, err)
 	}
 	var moment dump.Moment
 	defer moment.Close()
@@ -82,7 +82,7 @@ func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to stri
 		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
 	})
 	if err != nil {
-		return errNotWritten(ctx, err)
+		return wrapBackupNotWritten(ctx, err)
 	}
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
 	c.printManifest(m)
@@ -118,7 +118,7 @@ func (k manifestFingerprints) Setting(_ context.Context, name string) (string, b
 	return value, there, nil
 }
 
-func errNotWritten(ctx context.Context, err error) error {
+func wrapBackupNotWritten(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return errors.New("备份被中断，没有留下文件")
 	}

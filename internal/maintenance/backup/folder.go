@@ -52,7 +52,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		return err
 	}
 	if err := datadir.CheckBackupDir(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
-		return errNotWritten(ctx, err)
+		return wrapBackupNotWritten(ctx, err)
 	}
 	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
 	if recordOnly {
@@ -73,7 +73,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		return addFilesAndDatabases(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
 	})
 	if err != nil {
-		return errNotWritten(ctx, err)
+		return wrapBackupNotWritten(ctx, err)
 	}
 	c := f.newCheck(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.HasKeys

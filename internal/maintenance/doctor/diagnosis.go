@@ -120,12 +120,12 @@ func newURLCheck(name, address, setting string, run func(context.Context) Findin
 	case address == "":
 		run = func(context.Context) Finding { return Findingf(Failed, "没有设置 %s", setting) }
 	case !ok:
-		run = func(context.Context) Finding { return malformedAddress(setting) }
+		run = func(context.Context) Finding { return newMalformedURLFinding(setting) }
 	}
 	return Check{Name: name, Target: public, Settings: setting, Run: run}
 }
 
-func malformedAddress(setting string) Finding {
+func newMalformedURLFinding(setting string) Finding {
 	return Finding{Level: Failed, Text: "地址的写法不对",
 		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
 }
@@ -137,7 +137,7 @@ func ExplainAddress(c config.Config, err error, setting, address string) error {
 	}
 	f := Explain(err, setting)
 	if _, _, ok := SplitURLSecrets(address); !ok {
-		f = malformedAddress(setting)
+		f = newMalformedURLFinding(setting)
 	}
 	return errors.New(f.Describe(Diagnosis{Config: c}.secrets()))
 }

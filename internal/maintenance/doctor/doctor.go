@@ -75,7 +75,7 @@ func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []stri
 		if f.Level == Failed {
 			failed = append(failed, c.Name)
 		}
-		fmt.Fprint(out, f.format(c, secrets))
+		fmt.Fprint(out, f.formatReportEntry(c, secrets))
 	}
 	if failed != nil {
 		return fmt.Errorf("%d 项没有通过：%s", len(failed), strings.Join(failed, "、"))
@@ -84,7 +84,7 @@ func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []stri
 	return nil
 }
 
-func (f Finding) format(c Check, secrets []string) string {
+func (f Finding) formatReportEntry(c Check, secrets []string) string {
 	text := "[" + string(f.Level) + "] " + c.Name
 	if c.Target != "" {
 		text += "（" + c.Target + "）"

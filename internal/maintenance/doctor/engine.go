@@ -53,7 +53,7 @@ func (e *examination) engineChecks() []Check {
 		}
 	}
 	return []Check{{Name: "流程引擎", Target: e.Config.TemporalAddress, Settings: e.settingName(engineAddress), Run: e.checkEngine},
-		connected("命名空间", e.checkNamespaces), identity, connected("办理程序", e.checkWorkers)}
+		connected("命名空间", e.checkNamespacesExist), identity, connected("办理程序", e.checkWorkers)}
 }
 
 // checkEngine checks that Temporal is reachable, and reports its version.
@@ -136,7 +136,7 @@ func isNamespaceMissing(err error) bool {
 	return ok && said.Code == "engine.namespace"
 }
 
-func (e *examination) checkNamespaces(ctx context.Context, c client.Client) Finding {
+func (e *examination) checkNamespacesExist(ctx context.Context, c client.Client) Finding {
 	name := e.Config.TemporalNamespace
 	kept, err := engine.NewInspector(c, name).Retention(ctx)
 	if isNamespaceMissing(err) {

@@ -85,7 +85,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 	var titles []string
 	former, all := map[string]int{}, 0
 	for i, c := range columns {
-		r.printProgressIfDue("清点", i, len(columns))
+		r.printProgressThrottled("清点", i, len(columns))
 		t, err := c.Count(ctx, r.store.DB())
 		if err != nil {
 			return err
@@ -116,7 +116,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 	}
 	done := 0
 	for _, c := range due {
-		if err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgressIfDue("已重新加密", done, all) }); err != nil {
+		if err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgressThrottled("已重新加密", done, all) }); err != nil {
 			return err
 		}
 	}

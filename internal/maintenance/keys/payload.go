@@ -108,7 +108,7 @@ func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs 
 	outcomes := map[string]*procedure.Error{}
 	rebuilt := 0
 	for i, number := range numbers {
-		r.printProgressIfDue("按记录重建", i, len(numbers))
+		r.printProgressThrottled("按记录重建", i, len(numbers))
 		err := r.rebuildCase(ctx, m, number)
 		outcomes[number] = procedure.AsError(err)
 		if err == nil {
@@ -180,7 +180,7 @@ func (r *retirement) addWorkflowNeeds(ctx context.Context, h histories, recorded
 	}
 	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, recorded...))))
 	for i, id := range ids {
-		r.printProgressIfDue("已查看", i, len(ids))
+		r.printProgressThrottled("已查看", i, len(ids))
 		why := map[int]string{}
 		known, err := h.EachPayload(ctx, id, func(p *commonpb.Payload) {
 			if at, former := places[string(p.GetMetadata()["key"])]; former && codec.IsEncrypted(p) {

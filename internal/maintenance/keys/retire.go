@@ -90,7 +90,7 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 
 func (r *retirement) printf(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
 
-func (r *retirement) printProgressIfDue(what string, done, all int) {
+func (r *retirement) printProgressThrottled(what string, done, all int) {
 	if time.Since(r.lastProgress) >= 2*time.Second {
 		r.lastProgress = time.Now()
 		r.printf("  %s：%d / %d", what, done, all)

@@ -78,14 +78,14 @@ type Clean struct {
 // If decoding would take too much memory, it checks the file's structure instead, and copies only the parts that hold pixels.
 // The orientation of a JPEG is kept.
 func (p Picture) Clean() (Clean, error) {
-	c, err := p.reencodeOrStrip()
+	c, err := p.removeMetadata()
 	if err == nil && p.format == "jpeg" {
 		c.Content = withOrientation(c.Content, readOrientation(p.content))
 	}
 	return c, err
 }
 
-func (p Picture) reencodeOrStrip() (Clean, error) {
+func (p Picture) removeMetadata() (Clean, error) {
 	if p.Memory() <= maxDecoded {
 		content, err := p.reencodeAsJPEG()
 		if p.Memory() > maxDecoded/2 {

@@ -90,7 +90,7 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 		Partial: held.Asked.Partial || f.Scope != electing.Whole, Term: held.Asked.Term, Chooser: held.Asked.Chooser}
 	if facts.Appeal {
 		facts.Title = held.Title + "：申诉复核"
-		if facts.Above, err = i.decidedByDistrict(ctx, f.Appeals); err != nil {
+		if facts.Above, err = i.isDistrictLevel(ctx, f.Appeals); err != nil {
 			return procedure.Filing{}, "", err
 		}
 		rulings, err := election.RulingsOn(ctx, i, f.Election)
@@ -100,7 +100,7 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 		facts.AfterAnnulment = slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Case == f.Appeals && r.Scope != "" })
 	}
 	if who.Case != "" { // the level was settled at the filing
-		if facts.District, err = i.decidedByDistrict(ctx, who.Case); err != nil {
+		if facts.District, err = i.isDistrictLevel(ctx, who.Case); err != nil {
 			return procedure.Filing{}, "", err
 		}
 	}
@@ -129,7 +129,7 @@ func governmentName(ctx context.Context, units procedure.Units, district string)
 }
 
 // isDistrictLevel reports whether the district, not the street, is the deciding authority of a case, even if it has not decided yet.
-func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
+func (i intake) isDistrictLevel(ctx context.Context, number string) (bool, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return s.District, err
 }

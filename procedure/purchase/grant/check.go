@@ -41,7 +41,7 @@ func (k *checker) blockOnRuleError(field string, err error) {
 	}
 }
 
-func (k *checker) figure(key string) int64 { return k.Pack.Figures[key].Value }
+func (k *checker) packFigure(key string) int64 { return k.Pack.Figures[key].Value }
 
 // stageCheck holds the functions that process the form at a stage. Only check is required.
 type stageCheck struct {
@@ -54,13 +54,13 @@ type stageCheck struct {
 
 // stageChecks has the stages whose form is checked, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"":             {propose: (*checker).filingProposals, check: (*checker).checkFiling},
+	"":             {propose: (*checker).filingDefaults, check: (*checker).checkFiling},
 	Revision.Name:  {check: (*checker).checkFiling},
-	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeProposals, check: (*checker).checkNotice},
+	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeDefaults, check: (*checker).checkNotice},
 	Change.Name:    {check: (*checker).checkChange},
 	Screening.Name: {load: intake.loadOffered, propose: (*checker).proposeMissingRows, check: (*checker).checkScreening},
 	Review.Name:    {load: intake.loadScreened, check: (*checker).checkReview},
-	Selection.Name: {propose: (*checker).selectionProposals, check: (*checker).checkSelection},
+	Selection.Name: {propose: (*checker).selectionDefaults, check: (*checker).checkSelection},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -78,13 +78,13 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 }
 
 // filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the form has criteria.
-func (k *checker) filingProposals() map[string]any {
+func (k *checker) filingDefaults() map[string]any {
 	if len(k.form.Criteria) > 0 {
 		return nil
 	}
 	var lines []purchasing.Criterion
 	for _, key := range []string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"} {
-		lines = append(lines, purchasing.Criterion{Name: k.Pack.Figures[key].Title, Most: k.figure(key)})
+		lines = append(lines, purchasing.Criterion{Name: k.Pack.Figures[key].Title, Most: k.packFigure(key)})
 	}
 	return map[string]any{"criteria": lines}
 }
@@ -142,7 +142,7 @@ func (k *checker) checkTerm() {
 // checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports whether they are valid.
 func (k *checker) checkProjectDates() bool {
 	f := k.form
-	switch most := int(k.figure("project_term")); {
+	switch most := int(k.packFigure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
 		k.Block("form.required", "until", "请填写项目开始和结束的日期")
 	case f.Until.Before(f.From):
@@ -159,7 +159,7 @@ func (k *checker) checkProjectDates() bool {
 
 // earliestClosing returns the first day on which a call published on the given day can close. A calendar error blocks the form.
 func (k *checker) earliestClosing(published calendar.Date) calendar.Date {
-	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.figure("window")), Unit: calendar.Day}), nil)
+	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.packFigure("window")), Unit: calendar.Day}), nil)
 	k.blockOnRuleError("last", err)
 	return d.Day
 }
@@ -171,7 +171,7 @@ func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (e
 }
 
 // noticeDefaults returns the earliest closing day as the suggested value of the field last, or nil if that field is filled in.
-func (k *checker) noticeProposals() map[string]any {
+func (k *checker) noticeDefaults() map[string]any {
 	if !k.form.Last.IsZero() {
 		return nil
 	}
@@ -186,7 +186,7 @@ func (k *checker) checkNotice() {
 	case last.IsZero():
 		k.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", k.figure("window"), first.Long(), k.Pack.Local.Cite("window"))
+		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", k.packFigure("window"), first.Long(), k.Pack.Local.Cite("window"))
 	default:
 		k.checkClosingBeforeProjects(last)
 		return
@@ -205,7 +205,7 @@ func (k *checker) checkClosingBeforeProjects(last calendar.Date) {
 // checkChange requires a correction's text, and a closing day that leaves the pack's working days from today and precedes the projects.
 func (k *checker) checkChange() {
 	k.RequireText("change", "更正的内容", k.form.Change, 2000)
-	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {
+	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.packFigure("change"))); k.form.Last.Before(first) {
 		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), k.Pack.Local.Cite("change"))
 		return
 	}

@@ -68,8 +68,8 @@ func (k *checker) checkReview() {
 	k.checkScreening() // an objection may have changed who passes
 	k.checkUnchangedSinceScreening()
 	f := k.form
-	if n := int64(len(f.Judges)); n < k.figure("judges") || n%2 == 0 {
-		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", k.figure("judges"), n, k.Pack.Local.Cite("judges"))
+	if n := int64(len(f.Judges)); n < k.packFigure("judges") || n%2 == 0 {
+		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", k.packFigure("judges"), n, k.Pack.Local.Cite("judges"))
 	}
 	_, names := f.passedOffers()
 	seen := map[string]bool{}
@@ -100,12 +100,12 @@ func (k *checker) checkReview() {
 }
 
 // selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or the ranking fails.
-func (k *checker) selectionProposals() map[string]any {
+func (k *checker) selectionDefaults() map[string]any {
 	ranked, err := k.form.rankProposals()
 	if err != nil || len(k.form.Grants) > 0 {
 		return nil
 	}
-	return map[string]any{"grants": k.form.allocateBudget(ranked, k.figure("pass_score"))}
+	return map[string]any{"grants": k.form.allocateBudget(ranked, k.packFigure("pass_score"))}
 }
 
 // checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A cut needs a reason.
@@ -134,16 +134,16 @@ func (k *checker) checkSelection() {
 		case g.Fen < 0 || g.Fen > r.Fen:
 			k.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
 			return
-		case g.Fen > 0 && !r.Reaches(k.figure("pass_score")):
-			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", g.Name, g.Points, k.figure("pass_score"), k.Pack.Local.Cite("pass_score"))
+		case g.Fen > 0 && !r.Reaches(k.packFigure("pass_score")):
+			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", g.Name, g.Points, k.packFigure("pass_score"), k.Pack.Local.Cite("pass_score"))
 		case g.Fen > 0 && reserve:
 			k.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
 		case g.Fen > 0 && g.Fen < r.Fen && why == "":
 			k.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
 		case g.Fen > 0 && why == "" && i+1 < len(ranked) && areTied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
 			k.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
-		case g.Fen == 0 && why == "" && !r.Reaches(k.figure("pass_score")):
-			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
+		case g.Fen == 0 && why == "" && !r.Reaches(k.packFigure("pass_score")):
+			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.packFigure("pass_score"))
 		}
 		reserve = reserve || g.Fen == 0 && strings.TrimSpace(g.Why) == ""
 		sum += g.Fen

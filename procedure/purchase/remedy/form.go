@@ -47,7 +47,7 @@ type checker struct {
 	procedure.Findings
 }
 
-func (k *checker) checkFields() {
+func (k *checker) checkLetterFields() {
 	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
 		k.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
 	}

@@ -36,7 +36,7 @@ func (i intake) asIntake() procedure.Intake {
 // Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a missing purchase number.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	k := checker{form: form, today: calendar.DateOf(now)}
-	k.checkFields()
+	k.checkLetterFields()
 	if err := i.checkAgainstPurchase(ctx, &k, who); err != nil {
 		return procedure.Check{}, err
 	}
@@ -120,10 +120,10 @@ func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who proced
 		if err != nil {
 			return err
 		}
-		if err := i.checkChallengedCase(ctx, k, r, who); err != nil || k.isBlocked("purchase") {
+		if err := i.checkChallengedCase(ctx, k, r, who); err != nil || k.hasBlockingFinding("purchase") {
 			return err
 		}
-		return i.checkChallengeInTime(ctx, k, r)
+		return i.checkChallengeAdmissible(ctx, k, r)
 	case purchase.Complaint:
 		if err := i.checkComplaintFollowsChallenge(ctx, k, who); err != nil {
 			return err
@@ -154,7 +154,7 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who p
 
 // checkChallengeAdmissible blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier challenges
 // the process or result without having bid, or if the contract was signed on or after the day on which the letter was received.
-func (i intake) checkChallengeInTime(ctx context.Context, k *checker, r *purchase.Record) error {
+func (i intake) checkChallengeAdmissible(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
 		k.Block("form.required", "about", "请选择质疑什么")
@@ -234,7 +234,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
 		k := checker{form: form, today: calendar.DateOf(now)}
-		if err := i.checkChallengeInTime(ctx, &k, r); err != nil {
+		if err := i.checkChallengeAdmissible(ctx, &k, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })

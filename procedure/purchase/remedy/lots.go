@@ -13,7 +13,7 @@ import (
 
 // A divided purchase's documents are challenged in the parent, which passes the remedy on to every lot; later steps in the lot itself.
 
-func (k *checker) isBlocked(field string) bool {
+func (k *checker) hasBlockingFinding(field string) bool {
 	return slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
 }
 

@@ -25,7 +25,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return "", err
 	}
 	k := checker{form: *form, today: form.Received}
-	if err := i.checkChallengeInTime(ctx, &k, r); err != nil {
+	if err := i.checkChallengeAdmissible(ctx, &k, r); err != nil {
 		return "", err
 	}
 	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}

@@ -44,7 +44,7 @@ var stageChecks = map[string]struct {
 	Revision.Name:   {check: (*checker).checkRevision},
 	Signing.Name:    {(*checker).checkSigning, (*checker).signingDefaults},
 	Acceptance.Name: {(*checker).checkAcceptance, (*checker).acceptanceDefaults},
-	Payment.Name:    {(*checker).checkPayment, (*checker).paymentDefaults},
+	Payment.Name:    {(*checker).checkPaymentDayAndVoucher, (*checker).paymentDefaults},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.

@@ -130,7 +130,7 @@ func (k *checker) checkUnmetTier(t Tier) {
 
 func (k *checker) paymentDefaults() map[string]any { return map[string]any{"paid_on": k.Today} }
 
-func (k *checker) checkPayment() {
+func (k *checker) checkPaymentDayAndVoucher() {
 	f := k.form
 	switch {
 	case !k.checkPastDay("paid_on", "支付日期", f.PaidOn):

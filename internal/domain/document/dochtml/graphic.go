@@ -17,7 +17,7 @@ func findGraphic(run *docx.Node) *docx.Node {
 	return cmp.Or(run.Child("w:drawing"), run.Child("w:pict"), run.Child("mc:AlternateContent"))
 }
 
-func dataURL(img *docx.Image) string {
+func cssDataURL(img *docx.Image) string {
 	return "url(data:image/" + img.Format + ";base64," + base64.StdEncoding.EncodeToString(img.Data) + ")"
 }
 
@@ -43,7 +43,7 @@ func (w *writer) writeGraphic(g *docx.Node) {
 	box := g.Find("w:txbxContent")
 	if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil && box == nil {
 		if w.images[picture.Image] == "" { // a picture that every card has is sent once
-			w.images[picture.Image] = w.addStyle("background:" + dataURL(picture.Image) + " 0 0/100% 100% no-repeat")
+			w.images[picture.Image] = w.addStyle("background:" + cssDataURL(picture.Image) + " 0 0/100% 100% no-repeat")
 		}
 		w.write(`<span role="img" aria-label="`, docx.Escape(cmp.Or(g.Find("wp:docPr").Attr("descr"), "图片")), `" class="`, w.addStyle(css), " ", w.images[picture.Image], `"></span>`)
 		return

@@ -66,7 +66,7 @@ func fillMarginBoxes(n *docx.Node, boxes *[3]marginBox, at int) {
 			case g != nil:
 				if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil {
 					width, height := graphicSize(g)
-					boxes[i].picture = fmt.Sprintf(";print-color-adjust:exact;-webkit-print-color-adjust:exact;min-width:%s;background:%s %s/%s %s no-repeat", pt(width), dataURL(picture.Image), boxAlignments[i], pt(width), pt(height))
+					boxes[i].picture = fmt.Sprintf(";print-color-adjust:exact;-webkit-print-color-adjust:exact;min-width:%s;background:%s %s/%s %s no-repeat", pt(width), cssDataURL(picture.Image), boxAlignments[i], pt(width), pt(height))
 				}
 			default:
 				text = cssString(docx.Text(r))

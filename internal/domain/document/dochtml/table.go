@@ -21,15 +21,15 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	for _, c := range grid {
 		width += c
 	}
-	css := "width:" + percent(cmp.Or(width, room), room) + ";margin-left:" +
-		cmp.Or(map[string]string{"center": percent(room-width, 2*room), "right": percent(room-width, room)}[alignment(props)], pt(props.Child("w:tblInd").Int("w:w")))
+	css := "width:" + cssPercentage(cmp.Or(width, room), room) + ";margin-left:" +
+		cmp.Or(map[string]string{"center": cssPercentage(room-width, 2*room), "right": cssPercentage(room-width, room)}[alignment(props)], pt(props.Child("w:tblInd").Int("w:w")))
 	w.write(`<table class="`, w.addStyle(css))
 	if len(grid) >= wideTable && borderStyle(props.Child("w:tblBorders", "w:insideV")) != "none" {
 		w.write(" wide")
 	}
 	w.write(`"><colgroup>`)
 	for _, c := range grid {
-		w.write(`<col class="`, w.addStyle("width:"+percent(c, width)), `">`)
+		w.write(`<col class="`, w.addStyle("width:"+cssPercentage(c, width)), `">`)
 	}
 	w.write("</colgroup>")
 	// Rows are buffered until all rows that are merged with them have been read.
@@ -52,7 +52,7 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	w.write("</table>")
 }
 
-func percent(part, whole int) string {
+func cssPercentage(part, whole int) string {
 	return strconv.FormatFloat(100*float64(part)/float64(max(1, whole)), 'f', 3, 64) + "%"
 }
 
@@ -93,7 +93,7 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 			if i > 0 && isMergedWithAbove(cells[j]) {
 				continue
 			}
-			down, across := 1+countMergedBelow(rows[i+1:], columns[j]), docx.Span(cells[j])
+			down, across := 1+countLeadingMergedRows(rows[i+1:], columns[j]), docx.Span(cells[j])
 			edges := [4]bool{first && i == 0, j == len(cells)-1, last && i+down == len(rows), j == 0}
 			w.write("<", element, ` class="`, w.cellClass(table, cells[j].Child("w:tcPr"), edges), `"`)
 			if down > 1 || across > 1 {
@@ -117,7 +117,7 @@ func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	w.writeBlocks(cell, width)
 }
 
-func countMergedBelow(rows []*docx.Node, column int) (n int) {
+func countLeadingMergedRows(rows []*docx.Node, column int) (n int) {
 	for _, row := range rows {
 		columns, cells := cellsOf(row)
 		if i := slices.Index(columns, column); i < 0 || !isMergedWithAbove(cells[i]) {

@@ -49,7 +49,7 @@ func estimateHeight(n *Node, width int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {
 		if block.Name == "w:p" {
-			total += paragraphHeight(block, width)
+			total += estimateParagraphTwips(block, width)
 		}
 		for _, row := range block.Kids {
 			if row.Name != "w:tr" {
@@ -66,7 +66,7 @@ func estimateHeight(n *Node, width int) (total int) {
 	return total
 }
 
-func paragraphHeight(p *Node, width int) int {
+func estimateParagraphTwips(p *Node, width int) int {
 	const emuPerTwip = 635
 	spacing, indent := p.Child("w:pPr", "w:spacing"), p.Child("w:pPr", "w:ind")
 	char := max(2, FontSize(p)*10+p.Child("w:r", "w:rPr", "w:spacing").Int("w:val"))

@@ -60,11 +60,11 @@ func openWithLimit(content []byte, maxXML int) (*File, error) {
 		return nil, err
 	}
 	r.xmlLeft = maxXML
-	top, err := r.readRelations("")
+	top, err := r.readInternalRelationships("")
 	if err != nil {
 		return nil, err
 	}
-	name := top.nameByType("officeDocument")
+	name := top.entryNameByType("officeDocument")
 	if !strings.HasPrefix(name, "word/") {
 		return nil, templateError("format", "这不是 Word 文档，或者是 Strict 格式的。"+saveAsHint)
 	}
@@ -77,7 +77,7 @@ func openWithLimit(content []byte, maxXML int) (*File, error) {
 	}
 	f := &File{}
 	for _, part := range f.sharedParts() {
-		if name := rels.nameByType(part.kind); name != "" {
+		if name := rels.entryNameByType(part.kind); name != "" {
 			if *part.root, _, err = r.readPart(name); err != nil {
 				return nil, err
 			}
@@ -180,7 +180,7 @@ func (r *reader) readPart(name string) (*Node, targets, error) {
 	if err != nil || root == nil {
 		return nil, nil, err
 	}
-	rels, err := r.readRelations(name)
+	rels, err := r.readInternalRelationships(name)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -193,7 +193,7 @@ type targets []target
 
 type target struct{ id, kind, name string }
 
-func (r *reader) readRelations(part string) (all targets, err error) {
+func (r *reader) readInternalRelationships(part string) (all targets, err error) {
 	dir, base := path.Split(part)
 	root, err := r.readXML(dir + "_rels/" + base + ".rels")
 	for rel := range root.Children {
@@ -208,19 +208,19 @@ func (r *reader) readRelations(part string) (all targets, err error) {
 	return all, err
 }
 
-func (all targets) findName(match func(target) bool) string {
+func (all targets) findEntryName(match func(target) bool) string {
 	if i := slices.IndexFunc(all, match); i >= 0 {
 		return all[i].name
 	}
 	return ""
 }
 
-func (all targets) nameByType(kind string) string {
-	return all.findName(func(t target) bool { return t.kind == kind })
+func (all targets) entryNameByType(kind string) string {
+	return all.findEntryName(func(t target) bool { return t.kind == kind })
 }
 
-func (all targets) nameByID(id string) string {
-	return all.findName(func(t target) bool { return t.id == id })
+func (all targets) entryNameByID(id string) string {
+	return all.findEntryName(func(t target) bool { return t.id == id })
 }
 
 // splitSections splits a body at its section breaks. A section without a header or footer of its own has that of the one before.
@@ -245,7 +245,7 @@ func (r *reader) splitSections(body *Node, rels targets) (all []Section, err err
 		s := Section{Props: New("w:sectPr"), Body: blocks}
 		for _, p := range props.Kids {
 			if isHeaderOrFooterReference(p) {
-				inherited[[2]string{p.Name, p.Attr("w:type")}] = rels.nameByID(p.Attr("r:id"))
+				inherited[[2]string{p.Name, p.Attr("w:type")}] = rels.entryNameByID(p.Attr("r:id"))
 			} else {
 				s.Props.Add(p)
 			}

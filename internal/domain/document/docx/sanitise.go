@@ -151,7 +151,7 @@ func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 	if id == "" {
 		return false, nil
 	}
-	name := s.rels.nameByID(id)
+	name := s.rels.entryNameByID(id)
 	if name == "" {
 		return false, templateError("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
 	}

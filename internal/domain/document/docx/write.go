@@ -236,7 +236,7 @@ func (e *encoder) addImage(img *Image) (id string) {
 		e.files = append(e.files, packedFile{"word/media/" + e.images[img] + "." + img.Format, img.Data})
 	}
 	id = e.images[img]
-	if e.rels.nameByID(id) == "" {
+	if e.rels.entryNameByID(id) == "" {
 		e.rels = append(e.rels, target{id, "image", "media/" + id + "." + img.Format})
 	}
 	return id

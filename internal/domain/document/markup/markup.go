@@ -37,7 +37,7 @@ type compiler struct {
 	err            error
 }
 
-func (c *compiler) fail(format string, args ...any) {
+func (c *compiler) recordFirstError(format string, args ...any) {
 	c.err = cmp.Or(c.err, fmt.Errorf(format, args...))
 }
 
@@ -63,7 +63,7 @@ func (c *compiler) compileLine(line string) {
 	case word == "##":
 		c.body.Add(c.compileParagraph(rest, options{"font": "黑体", "before": "6", "keep": "", "outline": "1"}))
 	case strings.HasPrefix(word, "@"):
-		c.fail("unknown directive %s", word)
+		c.recordFirstError("unknown directive %s", word)
 	default:
 		c.body.Add(c.compileParagraph(line, nil))
 	}
@@ -81,7 +81,7 @@ func (c *compiler) parseOptions(words, known string) options {
 		name, value, _ := strings.Cut(word, "=")
 		o[name] = value
 		if !strings.Contains(known, " "+name+" ") {
-			c.fail("unknown option %s", name)
+			c.recordFirstError("unknown option %s", name)
 		}
 	}
 	return o
@@ -97,7 +97,7 @@ const (
 func (c *compiler) parseNumber(value string, unit float64) int {
 	n, err := strconv.ParseFloat(cmp.Or(value, "0"), 64)
 	if err != nil {
-		c.fail("%q is no number", value)
+		c.recordFirstError("%q is no number", value)
 	}
 	return int(n*unit + 0.5)
 }

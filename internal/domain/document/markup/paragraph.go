@@ -73,7 +73,7 @@ func (c *compiler) runProps(o options) *docx.Node {
 	if o.has("font") {
 		name, known := fonts[o["font"]]
 		if !known {
-			c.fail("unknown font %s", o["font"])
+			c.recordFirstError("unknown font %s", o["font"])
 		}
 		props.Add(docx.New("w:rFonts", "w:ascii", name, "w:hAnsi", name, "w:eastAsia", name, "w:hint", "eastAsia"))
 	}
@@ -111,7 +111,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	set(indent, "w:left", "inset", millimetre)
 	set(indent, "w:right", "outset", millimetre)
 	if o.has("indent") {
-		indent.Set("w:firstLineChars", "200").Set("w:firstLine", strconv.Itoa(c.parseNumber(c.fontSize(o), 2*point)))
+		indent.Set("w:firstLineChars", "200").Set("w:firstLine", strconv.Itoa(c.parseNumber(c.effectiveFontPoints(o), 2*point)))
 	}
 	for _, n := range []*docx.Node{spacing, indent} {
 		if len(n.Attrs) > 0 {
@@ -139,7 +139,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	return docx.Merge(props)
 }
 
-func (c *compiler) fontSize(o options) string {
+func (c *compiler) effectiveFontPoints(o options) string {
 	switch {
 	case o.has("size"):
 		return o["size"]

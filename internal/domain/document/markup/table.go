@@ -48,7 +48,7 @@ func (c *compiler) startTable(words string) {
 
 func (c *compiler) endTable() {
 	if c.table.row != "" {
-		c.fail("the last row does not end with |")
+		c.recordFirstError("the last row does not end with |")
 	}
 	c.body.Add(c.table.node)
 	c.table = nil
@@ -58,7 +58,7 @@ func (c *compiler) endTable() {
 func (c *compiler) compileTableLine(line string) {
 	t := c.table
 	if t.row == "" && !strings.HasPrefix(line, "|") {
-		c.fail("a row starts with |")
+		c.recordFirstError("a row starts with |")
 		return
 	}
 	t.row += line + "\n"
@@ -87,7 +87,7 @@ func (c *compiler) compileRow(cells []string) {
 			span = max(1, t.above[column].Child("w:gridSpan").Int("w:val"))
 		}
 		if column+span > len(t.columns) {
-			c.fail("the row has more than %d columns", len(t.columns))
+			c.recordFirstError("the row has more than %d columns", len(t.columns))
 			return
 		}
 		defaults := t.options.withDefaults(options{"center": ""})
@@ -99,7 +99,7 @@ func (c *compiler) compileRow(cells []string) {
 	}
 	if column < len(t.columns) {
 		if len(cells) > 1 {
-			c.fail("the row has %d of %d columns", column, len(t.columns))
+			c.recordFirstError("the row has %d of %d columns", column, len(t.columns))
 		}
 		for ; column < len(t.columns); column++ { // a row that holds only the start or the end of a block
 			nodes = append(nodes, c.compileCell([]string{""}, nil, nil, column, 1))

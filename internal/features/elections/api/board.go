@@ -103,7 +103,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 		lines[i] = line{c, planned[i]}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int {
-		return cmp.Or(cmp.Compare(b.row.countFailedParts(), a.row.countFailedParts()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
+		return cmp.Or(cmp.Compare(b.row.countFailedSegments(), a.row.countFailedSegments()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
 	})
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
@@ -138,7 +138,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	return rest.Answer(out), nil
 }
 
-func (r ElectionRow) countFailedParts() (n int) {
+func (r ElectionRow) countFailedSegments() (n int) {
 	for _, p := range r.Parts {
 		if p.State == dayFailed {
 			n++

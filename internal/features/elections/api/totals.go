@@ -112,7 +112,7 @@ func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned 
 	return all, nil
 }
 
-func (t ElectionTotals) sheet() table.Sheet {
+func (t ElectionTotals) toWorksheet() table.Sheet {
 	sheet := table.Sheet{Name: "街道合计", Texts: []float64{20},
 		Heads: []any{"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果", "名单人数（有结果的）", "参加投票", "投票率"}}
 	for _, s := range append(slices.Clone(t.Streets), t.Total) {

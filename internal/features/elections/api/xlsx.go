@@ -114,7 +114,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Strea
 	}
 	days.Heads, days.Texts = append(days.Heads, "投票结果", "说明"), append(days.Texts, 28, 60)
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
-	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings, totals.sheet()})
+	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings, totals.toWorksheet()})
 	if err != nil {
 		return nil, err
 	}

@@ -54,10 +54,10 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 				switch f := &found[i]; {
 				case t.text == "":
 				case t.no == v.No, t.name == name:
-					f.Exact = append(f.Exact, newPick(v))
+					f.Exact = append(f.Exact, newVoterOption(v))
 				case !strings.Contains(name, t.name) && t.name != group && !strings.Contains(home, t.text):
 				case len(f.Similar) < most:
-					f.Similar = append(f.Similar, newPick(v))
+					f.Similar = append(f.Similar, newVoterOption(v))
 				default:
 					f.More++
 				}
@@ -107,6 +107,6 @@ func (f *Found) applyRemark() {
 	f.Similar = slices.Insert(f.Similar, 0, others...)
 }
 
-func newPick(v Elector) Pick {
+func newVoterOption(v Elector) Pick {
 	return Pick{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home, Sex: v.Sex, Kind: v.Kind}
 }

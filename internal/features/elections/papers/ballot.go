@@ -228,7 +228,7 @@ type OfficeHolder struct {
 func (s Source) defineRecallBallot() document.Kind {
 	const title = "罢免票"
 	return document.Define(document.Spec[RecallBallot]{Key: "election.recall_ballot", Title: title, Procedures: []procedure.Kind{kindRecall}, Template: mustReadTemplate("recall_ballot"),
-		Sample: RecallBallot{Heading: heading("示例社区", "居民委员会成员罢免"), Day: sampleDay(), Voters: rules.AllVoters.Label(), Members: []OfficeHolder{{"示例-丁一", "委员"}}},
+		Sample: RecallBallot{Heading: newHeading("示例社区", "居民委员会成员罢免"), Day: sampleDay(), Voters: rules.AllVoters.Label(), Members: []OfficeHolder{{"示例-丁一", "委员"}}},
 		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
 			rounds, err := s.loadRounds(ctx, e)
 			for _, r := range rounds {

@@ -71,7 +71,7 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 // at selects only the names of the community and the street.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
-	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+formatYears(e.Figures["term"])
+	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+formatYearsInChinese(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
@@ -121,7 +121,7 @@ func (e election) retiredWinners(all []confirmedResult) []string {
 	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !electing.HasName(passed, name) })
 }
 
-func formatYears(n int64) string {
+func formatYearsInChinese(n int64) string {
 	if digits := []rune("一两三四五六七八九十"); n >= 1 && n <= int64(len(digits)) {
 		return string(digits[n-1]) + "年"
 	}

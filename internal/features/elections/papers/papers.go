@@ -67,11 +67,13 @@ type Heading struct {
 	Organiser string `doc:"选举委员会" help:"如：槐荫社区居民选举委员会"`
 }
 
-func heading(community, subject string) Heading {
+func newHeading(community, subject string) Heading {
 	return Heading{Election: community + subject, Community: community, Organiser: community + "居民选举委员会"}
 }
 
-func sampleHeading() Heading { return heading("示例社区", "第 7 届居民委员会换届选举") }
+func sampleHeading() Heading {
+	return newHeading("示例社区", "第 7 届居民委员会换届选举")
+}
 
 // election is a case with its record.
 type election struct {
@@ -81,7 +83,7 @@ type election struct {
 
 // heading returns the heading with the name that the community had at a time.
 func (e election) heading(at time.Time) Heading {
-	return heading(e.kase.UnitName(e.Community, at), e.Subject)
+	return newHeading(e.kase.UnitName(e.Community, at), e.Subject)
 }
 
 func (e election) isRecall() bool { return e.kase.Kind == kindRecall }

@@ -46,7 +46,7 @@ type ProxyCard struct {
 }
 
 // loadProxiesWithRollNumbers returns e.Proxies with roll numbers: that of the only voter who matches a name, or else the one entered.
-func (s Source) numberProxies(ctx context.Context, e election) ([]electing.Proxy, error) {
+func (s Source) loadProxiesWithRollNumbers(ctx context.Context, e election) ([]electing.Proxy, error) {
 	var names []string
 	for _, p := range e.Proxies {
 		names = append(names, p.Voter, p.Agent)
@@ -81,7 +81,7 @@ func (s Source) defineProxyCards() document.Kind {
 			}
 			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
 				cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
-				proxies, err := s.numberProxies(ctx, e)
+				proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
 				if err != nil {
 					return cards, err
 				}

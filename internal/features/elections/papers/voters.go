@@ -67,7 +67,7 @@ func formatPlaces(places []electing.Place) string {
 
 // factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the argument then. If an
 // imported roll is not settled, it returns a pending fact. If the roll is erased, it returns the zero fact, which lists no document.
-func (s Source) waitForSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
+func (s Source) factOnceRollSettled(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
 	case err != nil || r.Anonymous:
@@ -125,7 +125,7 @@ func (s Source) defineVoterCards() document.Kind {
 		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", groupVoters(sampleVoters())},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
-			ready, err := s.waitForSettledRoll(ctx, e, e.Arranged)
+			ready, err := s.factOnceRollSettled(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
 				return nil, err
 			}
@@ -172,7 +172,7 @@ func (s Source) defineHandoutRegister() document.Kind {
 			if e.ProxyList != (electing.Fact{}) {
 				ready = ready.And(e.ProxyList)
 			}
-			if ready, err = s.waitForSettledRoll(ctx, e, ready); !ready.Known() {
+			if ready, err = s.factOnceRollSettled(ctx, e, ready); !ready.Known() {
 				return listOnceKnown(e.kase, ready, document.Document[Register]{}), err
 			}
 			for i, station := range r.Stations {
@@ -209,7 +209,7 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 		}
 		return reg, err
 	}
-	proxies, err := s.numberProxies(ctx, e)
+	proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
 	agents := map[string]string{}
 	for _, p := range proxies {
 		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)

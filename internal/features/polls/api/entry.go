@@ -151,5 +151,5 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[Certifie
 
 // receiptView returns r together with the link to the public page that verifies it.
 func (h *Handlers) receiptView(ctx context.Context, r ballot.Receipt) ReceiptView {
-	return ReceiptView{Receipt: r, Link: h.publicLink(ctx, r.Number) + "?receipt=" + r.Tracker}
+	return ReceiptView{Receipt: r, Link: h.publicPageURL(ctx, r.Number) + "?receipt=" + r.Tracker}
 }

@@ -175,7 +175,7 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 // checkpointCovering returns the cached checkpoint if that covers the leaf at index. Otherwise it signs a new one, but refuses to do so
 // while the cached checkpoint is younger than minCheckpointAge.
 func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
-	if last := k.cachedLedger(poll).lastCheckpoint(); last != nil {
+	if last := k.cachedLedger(poll).cachedCheckpoint(); last != nil {
 		if last.Size > index {
 			return *last, nil
 		}
@@ -186,7 +186,7 @@ func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index 
 	return k.Checkpoint(ctx, poll.Number)
 }
 
-func (l *Ledger) lastCheckpoint() *Checkpoint {
+func (l *Ledger) cachedCheckpoint() *Checkpoint {
 	l.signing.Lock()
 	defer l.signing.Unlock()
 	return l.last

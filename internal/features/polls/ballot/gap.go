@@ -151,7 +151,7 @@ func (k *Checkpointer) extendsCheckpoint(ctx context.Context, p Poll, c Checkpoi
 		return false, nil
 	}
 	l := k.cachedLedger(p)
-	if last := l.lastCheckpoint(); last != nil && last.Note == c.Note {
+	if last := l.cachedCheckpoint(); last != nil && last.Note == c.Note {
 		return true, nil
 	}
 	if _, err := l.Extend(ctx); err != nil {

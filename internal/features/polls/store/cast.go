@@ -189,7 +189,7 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 		return db.Conflict(ballot.CodeProxy, "本次表决不允许委托他人代投")
 	case agent == c.Voter:
 		return db.Invalid(ballot.CodeProxy, "受托人不能是本人")
-	case hasOnlyDigits(agent) && p.voters[agent] == nil:
+	case isEmptyOrDigits(agent) && p.voters[agent] == nil:
 		return db.Invalid(ballot.CodeProxy, "受托人：清册上没有第 %.20s 号", agent)
 	}
 	represented := p.agents[agent]
@@ -199,7 +199,7 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	return nil
 }
 
-func hasOnlyDigits(text string) bool { return strings.Trim(text, "0123456789") == "" }
+func isEmptyOrDigits(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
 // accept appends the ballot to the pending leaves, makes it the voter's current one and updates the running sums.
 func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error) {

@@ -19,7 +19,7 @@ type certifiedEntries struct {
 	Differing *ballot.Certified `json:"differing,omitempty"`
 }
 
-func sameResult(a, b ballot.Certified) bool {
+func sameCertificateAndTotals(a, b ballot.Certified) bool {
 	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
 }
 
@@ -52,10 +52,10 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			if err != nil {
 				return err
 			}
-			if d := old.Differing; d != nil && sameResult(*d, c) && c.By != d.By && c.By != old.By {
+			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, c) && c.By != d.By && c.By != old.By {
 				old.Certified = *d
 			}
-			same := sameResult(old.Certified, c)
+			same := sameCertificateAndTotals(old.Certified, c)
 			switch {
 			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
 				return nil

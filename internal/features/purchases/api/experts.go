@@ -40,7 +40,7 @@ type expertVisit struct {
 	task    record.Task
 }
 
-func (v expertVisit) path() string { return expertsPath + "/" + v.member.ID }
+func (v expertVisit) scoringPagePath() string { return expertsPath + "/" + v.member.ID }
 
 // expertHandler builds a page. A page that it returns with an error is shown with the error's message.
 type expertHandler func(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error)
@@ -121,14 +121,14 @@ func (s *Service) admitExpert(ctx context.Context, id string, proves func(*commi
 	return v, nil
 }
 
-func browserCookie(g *gin.Context) string {
+func readExpertCookie(g *gin.Context) string {
 	cookie, _ := g.Cookie(expertCookie) // a missing cookie matches no link
 	return cookie
 }
 
 // matchesBrowser returns a test of whether a member's link is bound to the request's browser.
 func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
-	return func(m *committee.Member) bool { return m.UsedBy(browserCookie(g)) }
+	return func(m *committee.Member) bool { return m.UsedBy(readExpertCookie(g)) }
 }
 
 // openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a member who has
@@ -141,9 +141,9 @@ func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.
 		return expertPage{}, err
 	}
 	if v.member.Declared() { // the cookie is sent only to the member's own path
-		return expertPage{next: v.path()}, nil
+		return expertPage{next: v.scoringPagePath()}, nil
 	}
-	http.SetCookie(g.Writer, &http.Cookie{Name: expertCookie, Value: committee.NewSecret(), Path: rest.Path(ctx, v.path()), MaxAge: int(committee.LinkLife.Seconds()),
+	http.SetCookie(g.Writer, &http.Cookie{Name: expertCookie, Value: committee.NewSecret(), Path: rest.Path(ctx, v.scoringPagePath()), MaxAge: int(committee.LinkLife.Seconds()),
 		HttpOnly: true, Secure: s.Proxies.OverTLS(g.Request), SameSite: http.SameSiteLaxMode})
 	return declarationPage(v, secret), nil
 }
@@ -170,7 +170,7 @@ func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVi
 // declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is bound
 // to this browser.
 func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
-	secret, cookie := form.Line("secret"), browserCookie(g)
+	secret, cookie := form.Line("secret"), readExpertCookie(g)
 	opens := func(m *committee.Member) bool { return m.MatchesSecret(secret) }
 	v, err := s.admitExpert(ctx, g.Param("id"), opens)
 	if err != nil {
@@ -197,7 +197,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 	case tied:
 		return expertPage{Show: "recused"}, nil
 	}
-	return expertPage{next: v.path()}, nil
+	return expertPage{next: v.scoringPagePath()}, nil
 }
 
 // admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but the bound browser.
@@ -251,7 +251,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 		refused = s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error { return m.Score(act, sheets) })
 	}
 	if refused == nil {
-		return expertPage{next: v.path() + "?saved=1"}, nil
+		return expertPage{next: v.scoringPagePath() + "?saved=1"}, nil
 	}
 	page, err := s.scoringPage(ctx, v, typed, wrong)
 	return page, cmp.Or(err, refused)

@@ -57,7 +57,7 @@ type expertCell struct {
 func markFieldName(c committee.Cell) string { return fmt.Sprintf("m%d_%d", c.Bidder, c.Criterion) }
 
 func newExpertPage(show string, v expertVisit) expertPage {
-	page := expertPage{Show: show, Path: v.path(), Title: v.meeting.tender.Title, Buyer: v.meeting.kase.UnitName, Name: v.member.Name}
+	page := expertPage{Show: show, Path: v.scoringPagePath(), Title: v.meeting.tender.Title, Buyer: v.meeting.kase.UnitName, Name: v.member.Name}
 	for _, b := range v.member.Link.Bidders {
 		page.Bidders = append(page.Bidders, expertBidder{Label: b.Label})
 	}
@@ -91,7 +91,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 		row := &page.Bidders[i]
 		row.Finals = describeFinalPrices(finals, identity.Firm{Name: b.Name, Code: b.Code})
 		if o, online := findOffer(offers, b.Name, b.Code); online {
-			row.setOffer(o, fmt.Sprintf("%s/files/%d", v.path(), i+1))
+			row.setOffer(o, fmt.Sprintf("%s/files/%d", v.scoringPagePath(), i+1))
 		}
 		var saved []string
 		if at := slices.IndexFunc(v.member.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == b.Label }); at >= 0 {

@@ -20,7 +20,7 @@ type dealings struct {
 	sealed []time.Time
 }
 
-func (d dealings) has(supplier string) bool {
+func (d dealings) dealsWith(supplier string) bool {
 	_, has := d.lastOpened[supplier]
 	return has
 }
@@ -56,7 +56,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 			return d, err
 		}
 		for _, l := range letters {
-			if !d.has(l.Supplier.ID) && slices.Contains(suppliers, l.Supplier.ID) {
+			if !d.dealsWith(l.Supplier.ID) && slices.Contains(suppliers, l.Supplier.ID) {
 				d.lastOpened[l.Supplier.ID] = time.Time{}
 			}
 		}
@@ -116,7 +116,7 @@ func (s *Service) loadDealtSupplier(ctx context.Context, id string) (k bidding.K
 	if err != nil {
 		return k, err
 	}
-	if !d.has(id) {
+	if !d.dealsWith(id) {
 		return k, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这家供应商，或者它还没有和本单位往来过。")
 	}
 	if k.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {
@@ -139,7 +139,7 @@ func (s *Service) dealingsByStreet(ctx context.Context, all []tenderView, suppli
 		if err != nil {
 			return nil, err
 		}
-		if d.has(supplier) {
+		if d.dealsWith(supplier) {
 			streets[unit] = d
 		}
 	}

@@ -62,7 +62,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 	}
 	list := []KnownSupplier{}
 	for _, k := range all {
-		if !d.has(k.ID) {
+		if !d.dealsWith(k.ID) {
 			continue
 		}
 		mandates, err := s.Bidding.Store.Mandates(ctx, k.ID)

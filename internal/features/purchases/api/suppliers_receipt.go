@@ -45,7 +45,7 @@ func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 		v.Lines = append(v.Lines, lineView{l.Name, viewSum(l.Fen).Yuan})
 	}
 	for _, f := range o.Files {
-		file := fileView{Name: f.Name, Size: sizeText(int64(f.Size))}
+		file := fileView{Name: f.Name, Size: formatFileSize(int64(f.Size))}
 		if f.SHA256 != "" {
 			file.SHA256 = chunks(f.SHA256)
 		}
@@ -54,7 +54,7 @@ func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 	return v
 }
 
-func sizeText(bytes int64) string {
+func formatFileSize(bytes int64) string {
 	switch {
 	case bytes < 1<<10:
 		return fmt.Sprintf("%d 字节", bytes)

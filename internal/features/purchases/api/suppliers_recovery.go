@@ -84,7 +84,7 @@ func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.
 		if err != nil {
 			return nil, err
 		}
-		if d.has(k.ID) {
+		if d.dealsWith(k.ID) {
 			by = seat.Actor
 			break
 		}
@@ -139,7 +139,7 @@ func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bid
 		return who, false, err
 	}
 	d, err := s.unitDealings(ctx, r.By.Unit, who.ID)
-	return who, d.has(who.ID), err
+	return who, d.dealsWith(who.ID), err
 }
 
 // withResetSeat activates the user's post for the reset request r: a confirmer in its district, else the head of its street, else

@@ -141,7 +141,7 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 		return invalidf(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
 	}
 	if t.Channel == rules.Grant {
-		return t.checkGrant(from, l)
+		return t.checkGrantDuration(from, l)
 	}
 	return fromRuleError(t.checkChannel(earlier, l))
 }
@@ -170,7 +170,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 }
 
 // checkGrantDuration refuses a grant whose term, which begins on the day from, is longer than l.GrantMonths.
-func (t Terms) checkGrant(from calendar.Date, l Limits) error {
+func (t Terms) checkGrantDuration(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
 		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", l.GrantMonths, last.Long(), l.Local.Cite("project_term"))

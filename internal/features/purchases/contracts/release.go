@@ -186,4 +186,4 @@ func (d decimal) MarshalJSON() ([]byte, error) {
 	return fmt.Appendf(nil, "%d.%02d", d/100, d%100), nil
 }
 
-func cny(fen int64) ocdsValue { return ocdsValue{decimal(fen), "CNY"} }
+func ocdsValueOfFen(fen int64) ocdsValue { return ocdsValue{decimal(fen), "CNY"} }

@@ -23,7 +23,7 @@ func termPeriod(t rules.Term) ocdsPeriod {
 
 // announcedContract returns the OCDS contract of an award that has a contract notice but no book.
 func announcedContract(a award) ocdsContract {
-	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: termPeriod(a.contract.Term), Value: cny(a.Fen), DateSigned: a.contract.Signed.Start()}
+	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: termPeriod(a.contract.Term), Value: ocdsValueOfFen(a.Fen), DateSigned: a.contract.Signed.Start()}
 	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
 	return c
 }
@@ -69,9 +69,9 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 		var t ocdsTransaction
 		switch s := b.Subject(e); {
 		case s.Payment != nil:
-			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Payment.Day.Start(), cny(s.Payment.Fen), buyer, supplier}
+			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Payment.Day.Start(), ocdsValueOfFen(s.Payment.Fen), buyer, supplier}
 		case s.Return != nil:
-			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Return.Day.Start(), cny(s.Return.Fen), supplier, buyer}
+			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Return.Day.Start(), ocdsValueOfFen(s.Return.Fen), supplier, buyer}
 		default:
 			continue
 		}
@@ -85,9 +85,9 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 
 // toOCDSContract returns the book as the OCDS contract of the award with that id. Of reversed entries it shows only transactions.
 func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
-	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: termPeriod(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
+	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: termPeriod(b.Term), Value: ocdsValueOfFen(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
 	if b.closing != nil {
-		c.Value = cny(b.closing.total)
+		c.Value = ocdsValueOfFen(b.closing.total)
 	}
 	t := b.Termination()
 	if t != nil || b.Finished() && !b.Unsettled() {

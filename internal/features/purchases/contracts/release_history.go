@@ -211,7 +211,7 @@ func (b StoredBook) standaloneChanges() []change {
 	for i, c := range all {
 		all[i].apply = func(p *process) ([]string, error) {
 			if i == 0 {
-				p.tender = ocdsTender{ID: cmp.Or(b.Case, b.ID), Title: b.Item, Status: "complete", Value: cny(b.Budget), Category: "services",
+				p.tender = ocdsTender{ID: cmp.Or(b.Case, b.ID), Title: b.Item, Status: "complete", Value: ocdsValueOfFen(b.Budget), Category: "services",
 					Method: ocdsMethod(b.Channel, b.Case != "" && b.Channel == rules.Grant), Details: b.Channel.Label()}
 				p.awards = []award{p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price})}
 			}

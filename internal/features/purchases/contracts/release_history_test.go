@@ -74,7 +74,7 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	require.Len(t, last.Awards[0].Suppliers, 2)
 	c := last.Contracts[0]
 	require.Equal(t, []string{"terminated", "partiallyMet", "notMet"}, []string{c.Status, c.Implementation.Milestones[0].Status, c.Implementation.Milestones[1].Status})
-	require.Equal(t, cny(400_000_00), c.Value)
+	require.Equal(t, ocdsValueOfFen(400_000_00), c.Value)
 	require.Equal(t, []ocdsRelated{{"P", []string{"unsuccessfulProcess"}, "ocid", "ocds-213czf-P"}}, retry.Related)
 	require.Equal(t, last.Date, all.PublishedDate)
 
@@ -85,7 +85,7 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(latest), `"id":"3-reversal"`)
 	paid := c.Implementation.Transactions
-	require.Equal(t, []ocdsValue{cny(456_000_00), cny(-456_000_00), cny(400_000_00)}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
+	require.Equal(t, []ocdsValue{ocdsValueOfFen(456_000_00), ocdsValueOfFen(-456_000_00), ocdsValueOfFen(400_000_00)}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
 	ocdstest.Validate(t, raw)
 	if *sampleFile != "" {
 		require.NoError(t, os.WriteFile(*sampleFile, raw, 0o644))
@@ -126,7 +126,7 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 		all, err := Releases(publication, sources)
 		require.NoError(t, err)
 		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
-		require.Equal(t, []any{n.ID, []string{"contract"}, cny(912_000_00)}, []any{all.Releases[first].ID, all.Releases[first].Tag, all.Releases[first].Contracts[0].Value}, c.name)
+		require.Equal(t, []any{n.ID, []string{"contract"}, ocdsValueOfFen(912_000_00)}, []any{all.Releases[first].ID, all.Releases[first].Tag, all.Releases[first].Contracts[0].Value}, c.name)
 		for _, r := range all.Releases[first+1 : len(all.Releases)-2] { // the last two are of the other lot's second round
 			require.Equal(t, c.id, r.Contracts[0].ID, c.name)
 			require.NotContains(t, r.Tag, "contract", c.name)
@@ -156,7 +156,7 @@ func TestReleaseOfAGrant(t *testing.T) {
 	p.does(Entry{Settlement: &Settlement{Spent: 400_000_00, Day: p.today, Text: "已核对", PayBy: p.today}})
 	p.does(Entry{Return: &Return{Fen: 56_000_00, Day: p.today, Voucher: "T1"}})
 	back := latest().Contracts[0].Implementation.Transactions[1]
-	require.Equal(t, []any{terms.Provider.Code, "XW-01", cny(56_000_00)}, []any{back.Payer.ID, back.Payee.ID, back.Value})
+	require.Equal(t, []any{terms.Provider.Code, "XW-01", ocdsValueOfFen(56_000_00)}, []any{back.Payer.ID, back.Payee.ID, back.Value})
 
 	p = started(t)
 	p.does(Entry{Void: &Void{Why: "登记错了"}})

@@ -48,10 +48,10 @@ func overlay(before, now any, missing func(any) any) any {
 		old, _ := before.([]any)
 		all := slices.Clone(now)
 		for _, v := range old {
-			if idOf(v) == nil { // a list of codes is replaced as a whole
+			if jsonObjectID(v) == nil { // a list of codes is replaced as a whole
 				continue
 			}
-			if i := slices.IndexFunc(now, func(o any) bool { return idOf(o) == idOf(v) }); i >= 0 {
+			if i := slices.IndexFunc(now, func(o any) bool { return jsonObjectID(o) == jsonObjectID(v) }); i >= 0 {
 				all[i] = overlay(v, now[i], missing)
 			} else {
 				all = append(all, missing(v))
@@ -62,7 +62,7 @@ func overlay(before, now any, missing func(any) any) any {
 	return now
 }
 
-func idOf(v any) any {
+func jsonObjectID(v any) any {
 	object, _ := v.(map[string]any)
 	return object["id"]
 }
@@ -82,7 +82,7 @@ func nullOut(v any) any {
 		}
 		return all
 	case []any:
-		if len(v) > 0 && idOf(v[0]) == nil {
+		if len(v) > 0 && jsonObjectID(v[0]) == nil {
 			return nil
 		}
 		all := make([]any, len(v))

@@ -118,7 +118,7 @@ func (p *process) applyNotice(n purchasing.Notice) (tags []string) {
 		t.Title, t.Status, t.Category, p.planning.Rationale = n.Title, "planning", "services", n.Need
 		kind := "hearingNotice"
 		if n.Budget > 0 {
-			t.Status, p.planning.Budget.Amount, kind = "planned", cny(n.Budget), "plannedProcurementNotice"
+			t.Status, p.planning.Budget.Amount, kind = "planned", ocdsValueOfFen(n.Budget), "plannedProcurementNotice"
 		}
 		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(n, kind))
 	case n.Step == purchasing.Amended && n.Lot > 0:
@@ -166,8 +166,8 @@ var awardCriteria = map[purchasing.AwardBasis]string{purchasing.LowestPrice: "pr
 // returns the tag of its release.
 func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t := &p.tender
-	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
-	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, cny(n.Budget)
+	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
+	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, ocdsValueOfFen(n.Budget)
 	defer p.sumLots()
 	t.Method, t.Details = ocdsMethod(n.Channel, true), n.Channel.Label()
 	if n.Step == purchasing.Contracted {
@@ -184,7 +184,7 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	}
 	t.Status, t.Lots = "active", nil
 	for i, lot := range n.Lots {
-		t.Lots = append(t.Lots, ocdsLot{fmt.Sprint(i + 1), lot.Title, lot.Need, "active", cny(cmp.Or(lot.Ceiling, lot.Budget))})
+		t.Lots = append(t.Lots, ocdsLot{fmt.Sprint(i + 1), lot.Title, lot.Need, "active", ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget))})
 	}
 	return "tender"
 }
@@ -198,7 +198,7 @@ func (p *process) addAmendment(n purchasing.Notice, scope string) {
 func (p *process) amendLot(n purchasing.Notice) (tag string) {
 	if t := &p.tender; n.Lot <= len(t.Lots) {
 		t.Lots = slices.Clone(t.Lots)
-		t.Lots[n.Lot-1].Value = cny(cmp.Or(n.Ceiling, n.Budget))
+		t.Lots[n.Lot-1].Value = ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget))
 		p.sumLots()
 	}
 	if !n.Repeats {
@@ -210,7 +210,7 @@ func (p *process) amendLot(n purchasing.Notice) (tag string) {
 // sumLots sets the value of a tender with lots to the sum of theirs.
 func (p *process) sumLots() {
 	if t := &p.tender; len(t.Lots) > 0 {
-		t.Value = cny(0)
+		t.Value = ocdsValueOfFen(0)
 		for _, lot := range t.Lots {
 			t.Value.Amount += lot.Value.Amount
 		}
@@ -241,7 +241,7 @@ func (p *process) state() ocdsRelease {
 	r := ocdsRelease{InitiationType: "tender", Language: "zh", Buyer: p.buyer, Planning: p.planning, Tender: p.tender, Related: p.related,
 		Parties: []ocdsParty{{p.buyer, ocdsIdentifier{unitScheme, p.buyer.ID, p.buyer.Name}, []string{"buyer"}}}}
 	for _, a := range p.awards {
-		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: cny(a.Fen), Suppliers: a.suppliers, Documents: a.notices}
+		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: ocdsValueOfFen(a.Fen), Suppliers: a.suppliers, Documents: a.notices}
 		if a.lot > 0 {
 			o.Lots = []string{fmt.Sprint(a.lot)}
 		}

@@ -45,7 +45,7 @@ type Item struct {
 func (s Source) defineAcceptance() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
 		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
-		Template: readTemplates("acceptance"), Sample: sample.acceptances(sampleBooks())[0].data, OnePage: true,
+		Template: readTemplates("acceptance"), Sample: sample.acceptances(sampleContractBooks())[0].data, OnePage: true,
 		List: func(ctx context.Context, c document.Case) ([]document.Document[Acceptance], error) {
 			registered := false // a book in force that has no certificate was ended before any acceptance, so none will come
 			return newListFunc(s, withBooks(s, func(f caseFile, books []book) []actDocument[Acceptance] {

@@ -38,7 +38,7 @@ type Part struct {
 
 // clauses returns the placeholders of the contract terms of project p as of act a. fen is the price (blank if 0); instalments stay empty.
 func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
-	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatTerm(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
+	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatServicePeriod(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
 		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
 }
 
@@ -204,7 +204,7 @@ func (s Source) defineAgreement() document.Kind {
 func (f caseFile) agreements(books []book) (all []actDocument[Agreement]) {
 	for _, c := range f.Contracts {
 		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: newParties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.communityNames(c.Act, c.Communities),
-			Term: formatTerm(c.Project), Midterm: formatDay(c.Midterm), Sum: formatSum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
+			Term: formatServicePeriod(c.Project), Midterm: formatDay(c.Midterm), Sum: formatSum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
 			Asked: textIf(c.Provider.First > c.Provider.Final, yuan(c.Provider.First))}
 		for _, part := range instalments {
 			for _, p := range c.Parts {

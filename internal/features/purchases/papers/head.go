@@ -73,7 +73,9 @@ func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
 	return orBlank(strings.Join(names, "、"))
 }
 
-func formatTerm(p purchasing.Project) string { return formatDay(p.From) + "至" + formatDay(p.Until) }
+func formatServicePeriod(p purchasing.Project) string {
+	return formatDay(p.From) + "至" + formatDay(p.Until)
+}
 
 // formatClosingTime formats in Chinese when offers close and are opened, or returns blanks to fill in by hand if no day is set.
 func formatClosingTime(p purchasing.Project) string {

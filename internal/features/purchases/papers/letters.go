@@ -50,7 +50,7 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 			continue
 		}
 		d := AwardLetter{Head: f.commonPlaceholders(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: formatSum(a.Winner.Final),
-			Term: formatTerm(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
+			Term: formatServicePeriod(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
 			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: textIf(a.WinnerPays, yuan(a.AgencyFee))}
 		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
 		all = append(all, actDocument[AwardLetter]{Act: a.Act, id: awardID(a.Round, a.Place), title: title, data: d})

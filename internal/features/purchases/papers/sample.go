@@ -61,7 +61,7 @@ func sampleCases() (purchase, grant caseFile) {
 	return purchase, grant
 }
 
-func sampleBooks() []book {
+func sampleContractBooks() []book {
 	terms := contracts.Terms{Number: "HT-2027-001", Title: "社区居家养老服务", Communities: []string{"0101"}, Channel: rules.Talks, Provider: contracts.Provider{Name: "示例-安康养老服务公司"},
 		Term: rules.Term{From: "2027-05-01", Until: "2027-12-31"}, Milestones: []contracts.Milestone{{Name: "第 1 期",
 			Items: []contracts.Item{{Name: "送餐", Standard: "每日 120 份", Fen: 300_000_00}, {Name: "探访", Standard: "每周两次", Fen: 150_000_00}}}}}

@@ -121,6 +121,8 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
           <p id="choice-question" className="r-question">
             {vote.poll.question}
           </p>
+          {/* In large type the first screen's button is in view before the cost is. */}
+          {vote.poll.effect && <p className="r-pre">{vote.poll.effect}</p>}
           {choices.map((value) => (
             <label key={value} className={choice === value ? "r-choice r-choice-on" : "r-choice"}>
               <input

@@ -178,6 +178,7 @@ func (c flowCase) beginLine(f *frame) bool {
 
 // wouldSilenceConsent reports whether letting a stage end unanswered would amount to consent, so that it must wait for its answer.
 // The checker refuses such a line, but versions that were published under an earlier checker stay in force.
+// The call passes a version guard, so it must not be moved or repeated.
 func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
 	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow("flow-silence")
 }

@@ -64,7 +64,8 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	return r
 }
 
-// communityAnswerers returns, as parties, all who answered a task for a community. Even after leaving, they may not judge its election.
+// communityAnswerers returns, as parties, the community's own people who answered a task for it, but not added signers.
+// Even after leaving, they may not judge its election.
 func (m Loaded) communityAnswerers() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
 		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
@@ -117,6 +118,7 @@ func newPerson(user, name string, posts []record.Post) procedure.Person {
 
 // checkStageRecusal refuses if the user, a person who holds the session's API token, or the user whom by represents is recused
 // from a stage. All their posts count, not only the active one. postUnit is the unit of the post to which the stage is assigned.
+// A token holder counts as the applicant only if that person filed the case or was represented in filing it.
 func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
 	r := m.stageRecusal(stage)
 	s, _ := m.proc.Stage(stage)
@@ -149,7 +151,7 @@ var decidingActions = []procedure.Action{procedure.ActAnswer, procedure.ActTrans
 	procedure.ActRemoveSigner, procedure.ActSendBack}
 
 // checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the workflow: recusal, and
-// limits on transfers and added signers.
+// limits on transfers and added signers. It checks only decidingActions.
 func (m Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(decidingActions, c.Action) {

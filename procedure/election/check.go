@@ -43,7 +43,8 @@ func (k *planner) checkDays() {
 	}
 }
 
-// reportLate blocks a step after its legal limit, or warns if the law allows exceptions. A running election's step today counts as passed.
+// reportLate blocks a step after its legal limit, or warns if the law allows exceptions.
+// In a running election, a late step that is dated today is reported as overdue instead.
 func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
 		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)

@@ -86,8 +86,8 @@ var untilResult = []string{Count.Name, Witnessing.Name, PollRuling.Name, WaitSta
 
 const afterResult = "投票开始以后、监票人确认结果以前才能办理。结果已经公布而有异议的，请向街道书面申诉"
 
-// incidentStage returns the amendment stage for a measure at polling stations. figure selects who decides, asks are its form
-// fields, during are the stages and waits in which it is open, and closed is the message at other times.
+// incidentStage returns the amendment stage for a measure at polling stations. figure is the key of the rule figure that
+// says who decides; asks are its form fields, during are the stages and waits in which it is open, and closed is the message at other times.
 func incidentStage(m electing.Measure, title, does, figure, basis string, asks, during []string, closed string) procedure.Stage {
 	s := procedure.Stage{Name: string(m), Title: title, Segment: "投票", Does: does, Undated: "发生了才办理",
 		Basis: procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),

@@ -11,7 +11,7 @@ import (
 // SilenceConsents returns the consenting answer that silence at a stage would amount to for a case with these values, or nil.
 //
 // It follows silence through every line at which no person decides. Silence is consent if it reaches an approval that way, or a
-// deciding stage to which consent would have led. It is not if it reaches a refusal, the stage itself, or a person who decides
+// deciding stage to which consent would have led. Silence is no consent if it reaches a refusal, the stage itself, or a person who decides
 // instead.
 func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	own := d.Line(stage)

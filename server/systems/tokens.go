@@ -41,7 +41,7 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), s.Store.AddServiceToken(ctx, t)
 }
 
-// revokeToken revokes a service account's token, and reminds the responsible person of what now needs attention.
+// revokeToken revokes a service account's token, then queues any unsent reminders about the account.
 func (s *Service) revokeToken(ctx context.Context, in *PartPath) (*rest.Done, error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toOperate)
 	if err != nil {

@@ -33,6 +33,7 @@ var ErrUnrecovered = errors.New("recover.incomplete")
 
 // Recover rebuilds from the event log each open case (or those in opt.Numbers) whose run is lost, out of step, unreadable or near an
 // engine limit, binds the database to this engine, and prints a report. It returns ErrUnrecovered if a case cannot be rebuilt.
+// It also stops the workflows of closed cases, and uses up the numbers of cases that only the engine has.
 // It needs no worker, and may run beside the programs. An interrupted call is continued by the next.
 func Recover(ctx context.Context, cfg config.Config, open Opener, out io.Writer, opt RecoverOptions) error {
 	return open(ctx, cfg, func(m Repairer) error {

@@ -48,7 +48,7 @@ func (u Usage) Admit(size int64) error {
 // Mandates are the mandates of one supplier, oldest first.
 type Mandates []Mandate
 
-// Last returns the mandate in force, or the zero value.
+// Last returns the newest mandate, even if unreviewed or rejected, or the zero value.
 func (all Mandates) Last() Mandate {
 	if len(all) == 0 {
 		return Mandate{}

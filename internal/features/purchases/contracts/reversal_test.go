@@ -163,6 +163,6 @@ func TestPublishedChangesKeepTheirWords(t *testing.T) {
 	t.Parallel()
 	b := &Book{Stages: []Stage{{Milestone: Milestone{Name: "全年"}}}}
 	require.Equal(t, "2027年5月1日（周六）签订补充合同 B-1，增加 91,200.00 元：示例-周六提出新增两栋楼", b.DescribeEntry(supplement(t), nil))
-	require.Equal(t, "“全年”改为2027年11月20日完成：提前", b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
+	require.Equal(t, "“全年”改为2027年11月20日（周六）完成：提前", b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
 	require.Equal(t, "以下变更登记有误，现予撤销：", purchasing.Revoked)
 }

@@ -39,6 +39,17 @@ func AnnounceParsed[F any](announce func(facts F, stage string, answer Answer, o
 	}
 }
 
+// DraftParsed returns an Intake.DraftNotice that decodes the facts, and passes them to draft.
+func DraftParsed[F any](draft func(facts F, n Posted) Posted) func([]byte, Posted) (Posted, error) {
+	return func(raw []byte, n Posted) (Posted, error) {
+		var facts F
+		if err := json.Unmarshal(raw, &facts); err != nil {
+			return Posted{}, err
+		}
+		return draft(facts, n), nil
+	}
+}
+
 // The types of Intake.Check, Intake.File and Intake.Announce.
 type (
 	CheckFunc    = func(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)

@@ -44,6 +44,9 @@ const (
 
 	ActAmend Action = "amend" // 提出变更: opens the task of a named amendment
 
+	ActCorrect        Action = "correct"             // 更正: see Correction
+	ActDropCorrection Action = "withdraw_correction" // 撤回更正, before it is confirmed
+
 	ActSeparate Action = "separate" // 撤销并案: the server decides who may
 	ActMigrate  Action = "migrate"  // 改按新版办理: see Migrating
 )
@@ -87,7 +90,8 @@ type Command struct {
 	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
 	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: who can act on the task now, or the units that now have its missing post
 
-	Migrating *Migrating `json:"migrating,omitempty"`
+	Migrating  *Migrating  `json:"migrating,omitempty"`
+	Correction *Correction `json:"correction,omitempty"` // with ActCorrect, and with an answer that confirms it
 }
 
 // Amended is what the workflow needs of a corrected application (补正). The form itself stays in the database, as the fields of the event that

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"time"
 
@@ -59,6 +60,10 @@ const (
 	CaseJoined      EventType = "case.joined"      // 并案, and its undoing
 	CaseMigrated    EventType = "case.migrated"    // 改按新版办理
 	CallEnded       EventType = "call.ended"       // a call to another system has arrived, or its first attempts have failed
+
+	CorrectionProposed EventType = "correction.proposed" // it waits for its confirmation
+	CorrectionDropped  EventType = "correction.dropped"  // it was refused or withdrawn
+	CaseCorrected      EventType = "case.corrected"      // 更正
 
 	ObjectionRaised   EventType = "objection.raised"   // 提出异议
 	ObjectionAnswered EventType = "objection.answered" // 答复异议
@@ -371,6 +376,7 @@ type Posted struct {
 	Until      string    `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
 	What       string    `json:"what,omitempty"`       // code of the kind of notice within its procedure
+	Corrects   string    `json:"corrects,omitempty"`   // of a correction notice: the id of the notice that it corrects
 	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject. Title contains all
 	// three.
 	Series  string `json:"series,omitempty"`
@@ -391,6 +397,9 @@ type Posted struct {
 	// Facts are what the notice states, in a type of its procedure: see NoticeFacts. A workflow sets them only if they name nobody.
 	Facts json.RawMessage `json:"stated,omitempty"`
 }
+
+// NoticeID returns the id of the notice that the event seq of a case publishes.
+func NoticeID(number string, seq int64) string { return fmt.Sprintf("%s.n%d", number, seq) }
 
 // MaxDisplay is the longest that an operator may display a notice again (补公示), in days. It is a product default [D].
 const MaxDisplay = 90

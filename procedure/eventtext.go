@@ -34,6 +34,7 @@ var actionTitles = map[Action]string{
 	ActStart: "发起", ActWithdraw: "撤销",
 	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停计时", ActResume: "恢复计时", ActComplain: "反映加码",
 	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更", ActReseat: "调整办理人",
+	ActCorrect: "更正", ActDropCorrection: "撤回更正",
 	ActPlace: "登记发布情况", ActSeparate: "撤销并案", ActMigrate: "改按新版办理", ActObject: "提出异议", ActReply: "答复异议",
 }
 
@@ -82,6 +83,10 @@ func isAutomatic(e Event) bool {
 }
 
 var describers = map[EventType]describer{
+	CorrectionProposed: newDescriber("undo", describeProposal),
+	CorrectionDropped:  newDescriber("undo", describeAbandoned),
+	CaseCorrected:      newDescriber("undo", describeCorrection),
+
 	ObjectionRaised:   newDescriber("complain", describeObjection),
 	ObjectionAnswered: newDescriber("notice", describeReply),
 

@@ -32,7 +32,7 @@ type Moment struct {
 	Event
 	// Index is the event's position among the folded events, from 0.
 	Index int
-	// Form is the form as the last answer up to this event has left it; nil: it is still as it was filed.
+	// Form is the form as the last answer or correction up to this event has left it; nil: it is still as it was filed.
 	Form json.RawMessage
 }
 
@@ -80,14 +80,17 @@ type Closing struct {
 	Closed
 }
 
-// Fold adds events to the history. After each one it calls apply, which may be nil, with the event's payload: a Started, Phased, Closed,
+// Fold adds the restated events (see Restate) to the history. After each one it calls apply, which may be nil, with the event's payload: a Started, Phased, Closed,
 // Entered, Left, Opened, Answered, Waiting, Clocked, Posted, Child or Counted, and nil for other events. An event that cannot be decoded
 // is an error.
 func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) error {
-	for i, e := range events {
+	for i, e := range Restate(events) {
 		payload, err := decodePayload(e)
 		if err != nil {
 			return fmt.Errorf("decode event %d of %s: %w", e.Seq, e.Case, err)
+		}
+		if isOfCorrection(payload) {
+			payload = nil
 		}
 		h.add(Moment{Event: e, Index: i, Form: h.Last.Form}, payload)
 		if apply == nil {
@@ -131,6 +134,23 @@ func decodePayload(e Event) (any, error) {
 	return nil, nil
 }
 
+// isOfCorrection reports whether a payload is that of a correction's confirmation or notice, which are no steps of the procedure.
+func isOfCorrection(payload any) bool {
+	switch p := payload.(type) {
+	case Entered:
+		return p.Stage == ConfirmationStage
+	case Left:
+		return p.Stage == ConfirmationStage
+	case Opened:
+		return p.Stage == ConfirmationStage
+	case Answered:
+		return p.Stage == ConfirmationStage
+	case Posted:
+		return p.Corrects != ""
+	}
+	return false
+}
+
 func decodeAs[P any](e Event) (payload P, err error) {
 	err = json.Unmarshal(e.Data, &payload)
 	return payload, err
@@ -140,6 +160,9 @@ func decodeAs[P any](e Event) (payload P, err error) {
 func (h *History) add(m Moment, payload any) {
 	if h.open == nil {
 		h.open = map[string]bool{}
+	}
+	if form := m.CarriedForm(); form != nil {
+		m.Form = form
 	}
 	switch p := payload.(type) {
 	case Started:
@@ -155,9 +178,6 @@ func (h *History) add(m Moment, payload any) {
 	case Opened:
 		h.Tasks = append(h.Tasks, OpenedTask{m, p})
 	case Answered:
-		if p.Amends != nil && len(m.Fields) > 0 {
-			m.Form = m.Fields
-		}
 		h.Answers = append(h.Answers, TaskAnswer{m, p, h.Last.Form})
 	case Posted:
 		h.Notices = append(h.Notices, PostedNotice{m, p})

@@ -28,6 +28,9 @@ type Intake struct {
 	// Alike returns the other running applications for the same work.
 	Alike func(ctx context.Context, number string) ([]AlikeCase, error)
 
+	// Corrections says what follows when a value is corrected, and from when on it cannot be.
+	Corrections CorrectionRules
+
 	// Open tasks.
 
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
@@ -51,6 +54,9 @@ type Intake struct {
 	// earlier events in their order: the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it
 	// follows at once.
 	WriteNotice func(n Posted, form []byte, before []Event) (Content, error)
+	// DraftNotice returns the part of the published notice n that the workflow words, as it would read with these facts. A correction
+	// compares two drafts, so whatever does not come from the facts may be left out. It is nil if no notice quotes a fact.
+	DraftNotice func(facts []byte, n Posted) (Posted, error)
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
 	ReadFormerNotice func(f Filing, n Posted) (Posted, error)
 

@@ -89,6 +89,10 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 		return d.checkWithdraw(c.Actor)
 	case ActAmend:
 		return d.checkAmend(c)
+	case ActCorrect:
+		return d.checkCorrect()
+	case ActDropCorrection:
+		return d.checkDropCorrection(c.Actor)
 	case ActPause:
 		return d.checkPause()
 	case ActResume:

@@ -100,13 +100,16 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Blocked {
 		return TaskWaits()
 	}
+	if err := d.checkNotHeld(t); err != nil {
+		return err
+	}
 	if !slices.ContainsFunc(t.Answers(), func(o Option) bool { return o.Answer == c.Answer }) {
 		return Errorf(Invalid, "answer.unknown", "这件待办没有这个选项。")
 	}
 	if t.Owner != nil || t.Parent != "" { // advice decides nothing
 		return nil
 	}
-	if n := len(d.Objections.Unanswered); n > 0 {
+	if n := len(d.Objections.Unanswered); n > 0 && t.Stage.Name != ConfirmationStage {
 		return ObjectionsUnanswered(n)
 	}
 	if t.Stage.Sign.IsCosigned() {

@@ -42,7 +42,7 @@ func (p Party) includes(who Person) bool {
 // or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a duty, and so may act in the secretary's stages
 // without Judges, if they are advisory or a secretary could have filed the case.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
-	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
+	if filedAs == Resident || s.Name == ConfirmationStage || slices.Contains(p.ExOfficio, filedAs) {
 		return false
 	}
 	director := filedAs == CommunityDirector || filedAs == ""

@@ -198,6 +198,9 @@ func (p Procedure) CanBeOpenedFor(r Role) bool {
 
 // Stage finds a stage by its stable name.
 func (p Procedure) Stage(name string) (Stage, bool) {
+	if name == ConfirmationStage {
+		return p.confirmation(), true
+	}
 	i := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == name })
 	if i < 0 {
 		return Stage{}, false

@@ -3,6 +3,7 @@ package procedure
 import (
 	"context"
 	"encoding/json"
+	"time"
 )
 
 // A register (台账) is a table that cases fill: the units of an area, resources, projects. It exists because a case has written into it,
@@ -22,6 +23,9 @@ type Registered struct {
 	// Set is the unit or period that has a row of its own. Sources are the columns whose values lie in tables of the form.
 	Set     Set      `json:"set,omitzero"`
 	Sources []Source `json:"sources,omitempty"`
+	// Replaces is the event of an earlier entry that a correction writes again, and EnteredAt the time of that entry.
+	Replaces  int64     `json:"replaces,omitempty"`
+	EnteredAt time.Time `json:"entered_at,omitzero"`
 }
 
 // Column is a field of a form in a register. Fields of the same title are the same column, whatever the procedure.

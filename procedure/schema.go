@@ -10,6 +10,7 @@ type formField struct {
 	Title      string
 	Default    json.RawMessage
 	Format     string
+	Places     int // of a fixed-point number
 	Properties map[string]formField
 	Items      *formField
 	OneOf      []struct{ Const, Title any }

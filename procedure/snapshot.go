@@ -28,6 +28,8 @@ type Snapshot struct {
 	Joined  bool
 	Figures map[string]int64 // the figures that the case has pinned
 	Units   []string         // the units that have a part in the case; nil: not known
+	// Correction waits for its confirmation; nil: none does.
+	Correction *PendingCorrection
 	// Objections is the state of the objections to the case's notices.
 	Objections Objections
 	// Passed reports whether the case has gone past the step that followed the round of a task.

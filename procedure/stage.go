@@ -105,6 +105,8 @@ type Stage struct {
 	Optional bool `json:"optional,omitempty"`
 	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
 	OptionalDuring string `json:"-"`
+	// Reviews are the fields that the stage approves, where the default of IsReviewOf is wrong. An empty list means none.
+	Reviews []string `json:"-"`
 	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
 	Amends *Amendment `json:"-"`
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -187,6 +188,10 @@ func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error) {
 	if limit <= 0 {
 		limit = math.MaxInt32
+	}
+	if past, is := procedure.PastOf(ctx, number); is {
+		later := slices.DeleteFunc(slices.Clone(past.Events), func(e procedure.Event) bool { return e.Seq <= afterSeq })
+		return later[:min(limit, len(later))], nil
 	}
 	var rows []eventRow
 	err := db.Each(r.db.Read(ctx), func(from *sql.Rows) error {

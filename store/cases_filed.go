@@ -118,11 +118,15 @@ func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedur
 		if err != nil {
 			return nil, err
 		}
-		if len(c.Amended) > 0 || hasEncryptedFields(list[i].Form) { // corrected since (补正), or with private fields
+		_, isPast := procedure.PastOf(ctx, row.Number)
+		if len(c.Amended) > 0 || hasEncryptedFields(list[i].Form) || isPast { // the filed form is not the one to return
 			if list[i].Form, err = r.CaseForm(ctx, row.Number); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return list, nil
+	return slices.DeleteFunc(list, func(f procedure.Filed) bool {
+		past, is := procedure.PastOf(ctx, f.Number)
+		return is && len(past.Events) == 0
+	}), nil
 }

@@ -61,6 +61,9 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 
 // CaseForm returns a case's current form, decrypted (see readFiling). Unlike CaseFiling it skips earlier corrections, which may be dozens.
 func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
+	if past, is := procedure.PastOf(ctx, number); is && past.Form != nil {
+		return past.Form, nil
+	}
 	filing, err := r.readFiling(ctx, number, false)
 	return filing.Form, err
 }

@@ -115,6 +115,10 @@ var handlers = map[procedure.EventType]handler{
 	procedure.AmendmentOpened: withPayload(checkOnly[procedure.Amending]),
 	procedure.CallEnded:       withPayload(checkOnly[procedure.Called]),
 
+	procedure.CorrectionProposed: withPayload(foldCorrectionProposed),
+	procedure.CorrectionDropped:  withPayload(foldCorrectionDropped),
+	procedure.CaseCorrected:      withPayload(foldCaseCorrected),
+
 	// Objections are read from the record itself.
 	procedure.ObjectionRaised:   func(*fold, procedure.Event) error { return nil },
 	procedure.ObjectionAnswered: func(*fold, procedure.Event) error { return nil },

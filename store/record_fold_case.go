@@ -54,6 +54,7 @@ func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 	f.c.Result = p.Outcome.Result
 	f.c.ClosedAt = new(db.Clean(e.At))
 	f.c.Suspended = nil
+	f.c.Correction = nil
 	return nil
 }
 
@@ -199,10 +200,13 @@ func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	if e.Actor.IsSystem() && e.Note != "" { // added by completeNotice
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
+	if err := f.markCorrected(e, p); err != nil {
+		return err
+	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
 		ID: p.Notice, Case: f.number, District: cmp.Or(p.District, f.c.District), Title: p.Title, Text: text, From: db.Clean(p.From),
 		Signed: p.Signed, Version: p.Version, Until: p.Until, Objections: p.Objections, What: p.What, Least: p.Least, Basis: p.Basis,
-		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local, Body: p.Body,
+		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local, Body: p.Body, Corrects: p.Corrects,
 	})
 }
 

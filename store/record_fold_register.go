@@ -52,7 +52,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
 		return nil
 	}
-	opened, err := s.formBefore(tx, e.Case, before)
+	opened, err := s.formOfEntry(tx, e.Case, p, before)
 	if opened == nil || err != nil {
 		return err
 	}
@@ -108,6 +108,10 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 		p.Readers = procedure.ReadersCase
 	}
 	row := registerEntryRow{CaseNumber: f.number, Seq: e.Seq, District: f.c.District, Unit: f.c.Unit, At: db.Micros(e.At)}
+	if p.Replaces != 0 {
+		row.Seq, row.At = p.Replaces, db.Micros(p.EnteredAt)
+		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
+	}
 	err = row.fill(p.WithDefaults(), values)
 	f.entries = append(f.entries, row)
 	return err

@@ -244,15 +244,20 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.Disputed = disputedFields(e.Fields)
 	f.putTaskSpell(t)
 	if p.Amends != nil {
-		f.c.Urgency = p.Amends.Urgency
-		if err := f.noteCorrection(e.Seq, p.Amends.Title); err != nil {
-			return err
-		}
-		if err := f.reroute(*p.Amends); err != nil {
+		if err := f.applyNewForm(e, *p.Amends); err != nil {
 			return err
 		}
 	}
 	return f.supersede(e, t)
+}
+
+// applyNewForm updates the case for the event e, which carries a new version of its form.
+func (f *fold) applyNewForm(e procedure.Event, a procedure.Amends) error {
+	f.c.Urgency = a.Urgency
+	if err := f.noteCorrection(e.Seq, a.Title); err != nil {
+		return err
+	}
+	return f.reroute(a)
 }
 
 // supersede marks as superseded the earlier tasks that latest repeats (isRepeatOf), if the case is long (longRecord), so that appends need

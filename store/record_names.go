@@ -17,6 +17,9 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	if json.Unmarshal(e.Data, &n) != nil {
 		return nil // the projection refuses it
 	}
+	if n.Corrects != "" {
+		return completeCorrectionNotice(tx, e, n)
+	}
 	r, err := s.noticeWithCurrentUnitNames(tx, e.Case, n, before)
 	if err != nil {
 		return err
@@ -55,7 +58,7 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted
 		return none, err
 	}
 	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
-		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded)
+		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded, procedure.CaseCorrected)
 	if err != nil {
 		return none, err
 	}

@@ -20,12 +20,7 @@ func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event)
 	if err != nil {
 		return nil, err
 	}
-	for _, e := range before {
-		if e.Type == procedure.TaskAnswered {
-			answers = append(answers, e)
-		}
-	}
-	return s.decryptCaseForm(tx, number, latestForm(filing.Form, answers))
+	return s.decryptCaseForm(tx, number, latestForm(filing.Form, append(answers, before...)))
 }
 
 // lastAmendment returns a list of at most one event: the last stored answer that changed the case's form.

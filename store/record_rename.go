@@ -21,7 +21,7 @@ func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedu
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err
 	}
-	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered)
+	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected)
 	if err != nil || len(past) == 0 {
 		return r, err
 	}

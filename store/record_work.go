@@ -22,6 +22,8 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 			switch {
 			case e.Type == procedure.TaskAnswered:
 				err = s.completeLaneAnswer(tx, e, p.list[:i])
+			case e.Type == procedure.CaseCorrected:
+				err = completeCorrection(tx, e)
 			case !e.Actor.IsSystem():
 			case e.Type == procedure.ListPublished:
 				err = s.completeListEntry(tx, e, p.list[:i])
@@ -74,7 +76,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if !found {
 		return err
 	}
-	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered)
+	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected)
 	if err != nil {
 		return err
 	}
@@ -93,13 +95,12 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	return err
 }
 
-// latestForm returns the form of the last answer that corrects it (补正), or else the filed one.
+// latestForm returns the form of the last answer or correction that changes it, or else the filed one.
 func latestForm(filed string, answers []procedure.Event) []byte {
 	form := []byte(filed)
 	for _, e := range answers {
-		var a procedure.Answered
-		if json.Unmarshal(e.Data, &a) == nil && a.Amends != nil && len(e.Fields) > 0 {
-			form = e.Fields
+		if carried := e.CarriedForm(); carried != nil {
+			form = carried
 		}
 	}
 	return form

@@ -15,7 +15,7 @@ type amendments struct {
 	made                map[string]int        // how often each was made, by stage
 	opening             map[string]bool       // amendments that are open, by stage
 	runningConsequences int                   // how many amendments are running their consequences
-	everOpened          bool                  // an amendment has been opened
+	everOpened          bool                  // an amendment or a correction has been opened
 
 	waits   map[string]string     // what the open waits are for, by id
 	segment string                // the case's current segment of the stage bar
@@ -89,19 +89,14 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	if c.segment != "" { // the case stays where it is on the stage bar
 		stage.Segment = c.segment
 	}
-	c.everOpened, c.opening[stage.Name] = true, true
+	c.opening[stage.Name] = true
 	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{Stage: stage.Name, Title: stage.Title})
-	side := c.newDetachedLane()
-	side.isAmendment = true
-	c.markBusy(side)
-	ctx, _ := workflow.NewDisconnectedContext(c.ctx) // it outlives the command, and ends with the case
-	workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, caseState: c.caseState}.runAmendment(stage) })
+	c.runDetached(func(k Case) { k.runAmendment(stage) })
 	return nil
 }
 
 // runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls OnAmendment's function.
 func (c Case) runAmendment(stage procedure.Stage) {
-	defer c.markIdle(c.lane)
 	answer := c.Decide(stage, Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
@@ -111,9 +106,6 @@ func (c Case) runAmendment(stage procedure.Stage) {
 			follow(c)
 		}
 		c.runningConsequences--
-	}
-	if !c.isOver() { // a case that has ended records what is left itself
-		c.flush(c.ctx)
 	}
 }
 
@@ -138,9 +130,11 @@ func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 	return false
 }
 
-// awaitAmendmentConsequences waits until no function of OnAmendment is running. On an amendment's own lane it returns at once.
-func (c Case) awaitAmendmentConsequences() {
-	if c.runningConsequences > 0 && !c.lane.isAmendment {
-		c.waitUntil(nil, "变更", func() bool { return c.runningConsequences == 0 })
+// awaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been carried out. On
+// their own lanes it returns at once.
+func (c Case) awaitChanges() {
+	settled := func() bool { return c.runningConsequences == 0 && c.correction.pending == nil }
+	if !settled() && !c.lane.isAmendment {
+		c.waitUntil(nil, "变更", settled)
 	}
 }

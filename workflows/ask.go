@@ -118,6 +118,7 @@ type round struct {
 	set          procedure.Set
 	facts        json.RawMessage // the facts of the form that came with its answer; nil: no form came
 	opened       int64           // the event that opened it: rounds are ordered by it
+	ended        time.Time       // zero while it is open
 	moot         func() bool     // reports that the round is no longer needed: see Until
 	precondition precondition
 
@@ -144,6 +145,15 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	if c.entrusted != nil && a.person == nil {
 		a.person = c.entrusted(stage)
 	}
+	if standing := c.takeOverRound(stage, &a); standing != nil {
+		standing.report(a)
+		return standing
+	}
+	if c.isCatchingUp() && !a.dueDay.IsZero() { // the day was computed in the past
+		c.stopCatchingUp()
+		a.dueDay = c.laterOfTodayAnd(a.dueDay)
+	}
+	c.stopCatchingUp()
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
 	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
@@ -153,6 +163,7 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	if !c.openRound(r, a) {
 		return nil
 	}
+	c.noteStep(step{key: roundKey(stage, a), round: r})
 	if a.round != nil {
 		*a.round = r
 	}
@@ -173,12 +184,8 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 		r.conclude()
 		c.applyOperatorReturn(r)
 	}
-	if to := r.namedAssignees(); to != nil && a.assignee != nil {
-		*a.assignee = to[0]
-	}
-	if a.answerer != nil {
-		*a.answerer = r.decider()
-	}
+	r.ended = c.now(c.ctx)
+	r.report(a)
 	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text}
 	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath("cosigning-cut-short") {
 		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
@@ -194,6 +201,16 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	}
 	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
 	return r
+}
+
+// report stores the assignee and the author of the round's answer where a asks for them.
+func (r *round) report(a askOptions) {
+	if to := r.namedAssignees(); to != nil && a.assignee != nil {
+		*a.assignee = to[0]
+	}
+	if a.answerer != nil {
+		*a.answerer = r.decider()
+	}
 }
 
 // applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which r.conclude ignores.
@@ -286,7 +303,7 @@ func (c Case) awaitRoundChange(r *round) {
 	var until *time.Time
 	var alarm *procedure.Alarm
 	version := 0
-	still := c.suspended
+	still := c.frozenSince(r)
 	if r.clock != nil {
 		version = r.clock.version
 		if alarm = r.clock.nextAlarm(); alarm != nil && still == nil {
@@ -303,7 +320,7 @@ func (c Case) awaitRoundChange(r *round) {
 		until = &due.alarm.At
 	}
 	changed := func() bool {
-		return c.suspended != still || r.clock != nil && r.clock.version != version || r.taskWithNextOwnAlarm() != own || own != nil && own.own != due
+		return c.frozenSince(r) != still || r.clock != nil && r.clock.version != version || r.taskWithNextOwnAlarm() != own || own != nil && own.own != due
 	}
 	progress := r.stateFingerprint()
 	if c.waitUntil(until, r.step, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.isOver() {

@@ -26,8 +26,16 @@ type Case struct {
 	aborting bool // the cleanup of an early end is running, so verbs work although the case is over
 }
 
-// isOver reports whether the case has ended or failed, so that verbs must do nothing. It is false during the cleanup.
-func (c Case) isOver() bool { return !c.aborting && c.caseState.isOver() }
+// isOver reports whether verbs must do nothing: the case has ended or failed, or is going back. It is false during the cleanup.
+func (c Case) isOver() bool { return !c.aborting && (c.caseState.isOver() || c.isUnwinding()) }
+
+// now returns the case time, or the time of the last step that the lane has taken over from an earlier pass of its section.
+func (c Case) now(ctx workflow.Context) time.Time {
+	if c.isCatchingUp() {
+		return c.lane.past
+	}
+	return c.caseState.now(ctx)
+}
 
 // openWithFacts decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe must
 // return the general Facts, such as title and communities, of the current *matter.
@@ -44,6 +52,10 @@ func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing 
 	}
 	c := openCase(ctx, def, filing, facts)
 	c.OnAmend(read)
+	c.encodeFacts = func() json.RawMessage {
+		encoded, _ := json.Marshal(matter) // they were decoded from JSON
+		return encoded
+	}
 	return c, nil
 }
 
@@ -161,6 +173,7 @@ func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	c.fail(workflow.Await(ctx, func() bool { return left == 0 }))
+	c.lane.rejoin(lanes)
 }
 
 // Each runs the same function concurrently for several units.
@@ -178,9 +191,15 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	if c.isOver() || enough() {
 		return
 	}
-	w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
-	c.Expect(w)
-	c.finishWait(w, enough)
+	if w.Until != nil && w.Until.After(c.caseState.now(c.ctx)) { // an earlier pass has waited for another day, or not to the end
+		c.stopCatchingUp()
+	}
+	c.once("wait "+w.What, func() {
+		c.stopCatchingUp()
+		w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
+		c.Expect(w)
+		c.finishWait(w, enough)
+	})
 }
 
 // finishWait blocks until an open wait ends, and records its end.
@@ -212,20 +231,19 @@ func (c Case) Settle(w procedure.Waiting) {
 
 // Phase sets the case's state, for example to Executing after the approval, and records the change with text.
 func (c Case) Phase(state procedure.CaseState, text string) {
-	if c.isOver() {
-		return
-	}
-	c.caseState.state = state
-	c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
+	c.once("phase", func() {
+		c.caseState.state = state
+		c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
+	})
 }
 
 // Post publishes the notice n under a new id, with the current case time as its publication time.
 func (c Case) Post(n procedure.Posted) {
-	if c.isOver() {
-		return
-	}
-	n.Notice, n.From = fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1), c.now(c.ctx)
-	c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
+	c.once(noticeKey(n.What), func() {
+		c.stopCatchingUp()
+		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
+		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
+	})
 }
 
 // Show publishes the notice n, and records span as its minimum display period (公示). It does not wait for that period.
@@ -249,19 +267,18 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 		return
 	}
 	for _, h := range p.Holders {
-		c.sendCopyTo(c.ctx, h, why, procedure.SystemEngine, "")
+		c.once("copy "+h.Unit+"/"+string(h.Role)+"/"+why, func() { c.sendCopyTo(c.ctx, h, why, procedure.SystemEngine, "") })
 	}
 }
 
 // Enter emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
 func (c Case) Enter(row procedure.Registered) {
-	if !c.isOver() {
-		c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row)
-	}
+	key := "entry " + row.Register + "/" + row.State + "/" + row.Set.Unit + "/" + row.Set.Period
+	c.once(key, func() { c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row) })
 }
 
 // Forbid makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
-func (c Case) Forbid() { c.irrevocable = true }
+func (c Case) Forbid() { c.irrevocable = c.irrevocable || !c.isUnwinding() }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
 func (c Case) Approve() {
@@ -273,9 +290,9 @@ func (c Case) Approve() {
 // OnAmend registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
-// applyCorrection replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
+// applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
 // event. If the facts cannot be decoded, it fails the case and returns nil.
-func (f *caseState) applyCorrection(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
 	facts, err := f.applyFacts(a.Facts)
 	if err != nil {
@@ -319,7 +336,7 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 // outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of OnAbort then runs. If the case has failed,
 // it only returns that error.
 func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
-	c.awaitAmendmentConsequences()
+	c.awaitChanges()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
@@ -396,7 +413,7 @@ func (c Case) waitUntil(until *time.Time, why string, enough func() bool) bool {
 			return enough()
 		}
 		// Lanes that have waited for the recorder go on in no fixed order, so a script names it.
-		if until != nil && !until.After(c.now(c.ctx)) && (!c.player.isPlaying() || c.recorded == recorded) {
+		if until != nil && !until.After(c.caseState.now(c.ctx)) && (!c.player.isPlaying() || c.recorded == recorded) {
 			return false
 		}
 		jumps := c.jumps
@@ -413,7 +430,7 @@ func (c Case) waitUntil(until *time.Time, why string, enough func() bool) bool {
 			fired, err = c.player.sleep(c.ctx, c.lane, *until, why, wake)
 		default:
 			_, err = workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
-				Timeout:      c.clock.Sleep(until.Sub(c.now(c.ctx))),
+				Timeout:      c.clock.Sleep(until.Sub(c.caseState.now(c.ctx))),
 				TimerOptions: workflow.TimerOptions{Summary: why},
 			}, wake)
 		}
@@ -441,3 +458,10 @@ func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanReque
 }
 
 func (c Case) today() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }
+
+func (c Case) laterOfTodayAnd(d calendar.Date) calendar.Date {
+	if today := c.today(); d.Before(today) {
+		return today
+	}
+	return d
+}

@@ -95,6 +95,13 @@ func (c Case) startClockFrom(anchor time.Time, name, title string, span procedur
 	if c.isOver() {
 		return nil
 	}
+	key := "clock " + name
+	if earlier, found := c.takeOver(key); found {
+		return earlier.clock
+	}
+	if outdated, found := c.lane.section.takeEarlier(key); found {
+		c.Stop(outdated.clock)
+	}
 	period, err := span.Period(c.filing.Figures)
 	if err != nil {
 		c.fail(err)
@@ -108,7 +115,9 @@ func (c Case) startClockFrom(anchor time.Time, name, title string, span procedur
 	if !ok {
 		return nil
 	}
-	return c.addClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
+	k := c.addClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
+	c.noteStep(step{key: key, clock: k})
+	return k
 }
 
 // Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
@@ -145,9 +154,11 @@ func (c Case) Extend(name string, by calendar.Period) {
 	if by.Unit != k.deadline.Rule.Period.Unit {
 		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
-	if p, ok := c.resolvePlan(r, k.title+"：延期"); ok && !k.stopped && !c.isOver() {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
-	}
+	c.once("extension "+name, func() {
+		if p, ok := c.resolvePlan(r, k.title+"：延期"); ok && !k.stopped && !c.isOver() {
+			c.applyDeadline(k, p, procedure.SystemEngine, "")
+		}
+	})
 }
 
 // applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.
@@ -159,8 +170,12 @@ func (c Case) applyDeadline(k *clock, p activities.Plan, by procedure.Actor, com
 	c.redateTasks(c.ctx, k, k.isPaused())
 }
 
-// Stop stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped.
-func (c Case) Stop(k *clock) { c.stopClock(c.ctx, k) }
+// Stop stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped, or while the case goes back.
+func (c Case) Stop(k *clock) {
+	if !c.isUnwinding() {
+		c.stopClock(c.ctx, k)
+	}
+}
 
 func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
 	if k == nil || k.stopped {

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"fmt"
 	"slices"
 
 	"gongzhi/procedure"
@@ -19,7 +18,7 @@ func (c flowCase) displayForObjections(name string, notice procedure.Posted, n f
 	if c.isOver() {
 		return flow.Unopposed
 	}
-	c.objections.Notice = fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1) // the id that Post gives it
+	c.objections.Notice = c.nextNoticeID() // the id that Post gives it
 	c.objections.Until = c.parseDate(flow.Value{Is: notice.Until}).End()
 	c.Show(notice, span, n.Basis)
 	c.awaitDisplay(c.Start("display:"+name, notice.Title, span, n.Basis), never)

@@ -49,6 +49,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 		c.Approve()
 		c.Phase(procedure.Executing, values.Fill(line.Phase))
 	case line.End != nil:
+		c.awaitChanges()
 		c.setOutcome(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
 	}
 	return flow.Result{Go: line.Go}

@@ -145,7 +145,7 @@ func (c Case) checkCommand(cmd procedure.Command) error {
 	if err := d.CheckArguments(cmd); err != nil {
 		return err
 	}
-	return nil
+	return c.checkAssessment(cmd)
 }
 
 // applyCommand applies a validated command. It checks again, because another command may have come first.
@@ -191,6 +191,10 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 		c.emit(c.ctx, procedure.NoticePlaced, cmd.Actor, cmd.ID, struct{}{})
 	case procedure.ActAmend:
 		return c.openAmendment(cmd)
+	case procedure.ActCorrect:
+		c.startCorrection(cmd)
+	case procedure.ActDropCorrection:
+		c.withdrawCorrection(cmd)
 	case procedure.ActObject:
 		c.recordNoticeObjection(cmd)
 	case procedure.ActReply:

@@ -2,7 +2,6 @@ package workflows
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -41,15 +40,20 @@ func (c Case) applySuspension(cmd procedure.Command) {
 	if cmd.Action == procedure.ActContinue {
 		kind, since = procedure.CaseContinued, *c.suspended
 		c.suspended = nil
-		for _, k := range c.clocks {
-			k.postponeAlarms(now.Sub(laterOf(since, k.deadline.Anchor)))
-		}
+		c.postponeAlarmsSince(since)
 	} else {
 		c.suspended = &since
 	}
 	c.emit(c.ctx, kind, cmd.Actor, cmd.ID, procedure.Suspended{Since: since})
 	for _, t := range c.liveTasks() {
 		c.markBusy(t.round.lane) // every round waits for something else now
+	}
+}
+
+// postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while nobody could act.
+func (c Case) postponeAlarmsSince(since time.Time) {
+	for _, k := range c.clocks {
+		k.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, k.deadline.Anchor)))
 	}
 }
 
@@ -63,7 +67,7 @@ func laterOf(a, b time.Time) time.Time {
 // republish records a notice as displayed again (补公示), from now on for cmd.Days days. The day of publication does not count.
 func (c Case) republish(cmd procedure.Command) {
 	now := c.now(c.ctx)
-	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1),
+	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: c.nextNoticeID(),
 		Title: cmd.Notice.Title, Text: cmd.Notice.Text, Body: cmd.Notice.Body, Signed: cmd.Notice.Signed, What: cmd.Notice.What, Least: cmd.Notice.Least,
 		Basis: cmd.Notice.Basis, From: now, Until: calendar.DateOf(now).AddDays(cmd.Days).String()})
 }

@@ -213,9 +213,13 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	}
 	t.joins = cmd.Join
 	var amends *procedure.Amends
-	if cmd.Amended != nil {
-		amends = c.applyCorrection(cmd, t.round.stage)
+	switch {
+	case cmd.Correction != nil:
+		c.correction.pending.last = cmd
+	case cmd.Amended != nil:
+		amends = c.applyForm(cmd, t.round.stage)
 		t.round.facts = cmd.Amended.Facts
+		t.round.lane.section.lapseAnswers()
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"gongzhi/procedure"
 )
@@ -20,12 +21,29 @@ type lane struct {
 	chain    []string // stages of its chain so far, for 退回
 	previous *round   // the round that led to the current one, for 撤回
 
+	section *section  // the section in which it runs, or nil
+	past    time.Time // its time while it catches up with an earlier pass of that section; zero otherwise
+	ended   bool      // the group of parallel lanes to which it belongs has ended
+
 	wait *procedure.Waiting // the wait in which it is blocked; nil: none
 }
 
 func (l *lane) newChild() *lane {
 	l.children++
-	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l}
+	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l, section: l.section, past: l.past}
+}
+
+// rejoin marks the lanes that l has opened as ended. l is catching up only if all of them are, and then has the time of the last.
+func (l *lane) rejoin(children []*lane) {
+	if len(children) > 0 {
+		l.past = children[0].past
+	}
+	for _, child := range children {
+		child.ended = true
+		if child.past.IsZero() || !l.past.IsZero() && child.past.After(l.past) {
+			l.past = child.past
+		}
+	}
 }
 
 // newDetachedLane returns a new lane without a parent, for work beside the case's main flow, such as an amendment or a Watch.

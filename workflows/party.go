@@ -21,19 +21,32 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 
 	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Notice(party.NoticeMoved)) })
 
-	if filing.Initiator.Unit != matter.Community { // the street has opened it
-		c.Decide(party.Request)
-	}
-	if c.Decide(party.Reply) == procedure.Object {
+	var reply procedure.Answer
+	var elected int64
+	c.Repeatable(func() {
+		if filing.Initiator.Unit != matter.Community { // the street has opened it
+			c.Decide(party.Request)
+		}
+		if reply = c.Decide(party.Reply); reply != procedure.Object {
+			elected = c.holdPartyElection(&matter)
+		}
+	})
+	if reply == procedure.Object {
 		return c.Close(procedure.Rejected, "街道党工委认为暂不换届")
 	}
-	c.findPartyCandidates(&matter)
+	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
+	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
+}
+
+// holdPartyElection runs the steps from the recommendation of candidates to the handover, and returns the size of the committee.
+func (c Case) holdPartyElection(matter *party.Facts) int64 {
+	c.findPartyCandidates(matter)
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
 	candidates := matter.Notice(party.NoticeCandidates)
 	candidates.Until = c.lastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
 	c.AwaitDisplay(party.NoticeCandidates, "人选公示", span, party.Display)
-	elected := c.electPartyCommittee(&matter)
+	elected := c.electPartyCommittee(matter)
 	for approved := false; !approved && !c.isOver(); {
 		c.Decide(party.Session)
 		stage, subject := matter.ApprovalStage()
@@ -41,8 +54,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	c.Post(matter.Notice(party.NoticeResult))
 	c.Decide(party.Handover)
-	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
-	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
+	return elected
 }
 
 // electPartyCommittee has the members meet until they have elected a committee, and returns its size.

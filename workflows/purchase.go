@@ -153,13 +153,6 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 
 const depositsOfEveryRound = "deposits are returned in every round"
 
-func (c purchaseCase) laterOfTodayAnd(d calendar.Date) calendar.Date {
-	if today := c.today(); d.Before(today) {
-		return today
-	}
-	return d
-}
-
 // runInvitationStage waits until the purchase may begin, and asks the buyer to publish the invitation. If the channel has changed to
 // one that needs a published intention, it asks for that first. It stores the user who answers in c.publisher; if the answer is
 // Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back.

@@ -11,7 +11,7 @@ import (
 // long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
-		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
+		Of: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
 		Amended: c.amended, Figures: c.filing.Figures, Joined: c.lead != "", Objections: c.objections,
 		Passed: func(t procedure.TaskSnapshot) bool {
 			r := c.tasks[t.Task].round
@@ -21,7 +21,10 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	if cmd.Action == procedure.ActAmend || c.everOpened {
 		d.Open = c.openNames()
 	}
-	if c.isOver() {
+	if p := c.correction.pending; p != nil {
+		d.Correction = &p.PendingCorrection
+	}
+	if c.caseState.isOver() {
 		d.State = procedure.Terminated
 	}
 	if c.suspended != nil {

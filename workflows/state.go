@@ -20,6 +20,7 @@ type caseState struct {
 	filing      procedure.Filing
 	facts       Facts
 	applyFacts  func(json.RawMessage) (Facts, error) // applies the facts of a corrected application
+	encodeFacts func() json.RawMessage               // returns the facts as the workflow has them now
 	corrections int                                  // how often the application was corrected
 	// entrusted returns the person who does a stage for its post, or nil. It is nil where a procedure has no agents.
 	entrusted func(procedure.Stage) *procedure.Holder
@@ -79,6 +80,8 @@ type caseState struct {
 
 	family
 	amendments
+	correction correctionState
+	section    *section // the open section; nil: the case cannot go back
 
 	complaints []string // commands by which a community reported 加码, not yet examined
 	executing  []string // units that carry the matter out: they may complain
@@ -113,6 +116,7 @@ func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by proc
 	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
 	f.trackPosition(kind, payload)
 	f.seq++
+	f.noteMove(payload)
 	e.Case, e.Seq = f.filing.Case, f.seq
 	f.pending = append(f.pending, e)
 	f.player.noteProgress()
@@ -134,6 +138,8 @@ func (f *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why str
 	f.addCopy(id, h)
 	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
+
+func (f *caseState) nextNoticeID() string { return procedure.NoticeID(f.filing.Case, f.seq+1) }
 
 func (f *caseState) nextTaskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
 

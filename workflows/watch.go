@@ -9,7 +9,7 @@ import (
 // Watch calls late when a clock of the case runs out before it is stopped, for example to notify a supervisor (督办) or to end the
 // case. It returns at once; late runs on its own lane, outside any chain. Pauses and extensions move the timer.
 func (c Case) Watch(k *clock, late func(Case)) {
-	if k == nil {
+	if k == nil || k.watched && c.isCatchingUp() {
 		return
 	}
 	k.watched = true

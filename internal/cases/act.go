@@ -19,7 +19,8 @@ type input struct {
 	files           []string
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
 	persons         []procedure.PersonSeen
-	warnings        []procedure.Finding // stored with the command
+	warnings        []procedure.Finding               // stored with the command
+	noticeTexts     map[string]procedure.NoticeRecord // of a correction
 	fields          json.RawMessage
 	form            json.RawMessage // as typed; stored only in a draft
 }
@@ -171,6 +172,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		}
 	}
 	a.Command, a.twoPerson = c, m.twoPersonStepOf(t, c)
+	if err := s.addReassessment(ctx, m, t, &a); err != nil {
+		return a, err
+	}
 	m.waiveOpinionForDoubt(t, &a)
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }

@@ -175,6 +175,10 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	changes, err := s.changesByEvent(ctx, m, events, hidden)
+	if err != nil {
+		return nil, err
+	}
 	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
 	for _, e := range events {
 		if hidesSupplier {
@@ -183,7 +187,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
 		}
-		line := EventView{Event: e}
+		line := EventView{Event: e, Changes: changes[e.Seq]}
 		line.Text, line.Icon = units.Sentence(e)
 		if line.Text, err = s.specifyUnmannedCause(ctx, m, e, line.Text); err != nil {
 			return nil, err

@@ -96,13 +96,18 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 		return nil, err
 	}
 	p, _ := s.Procedure(a.Kind)
-	// A filing is stored as it was typed. Only the fields that no later answer can write are added.
-	added := slices.Concat(p.Computed, p.Fixed)
-	maps.DeleteFunc(check.Derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
-	if a.Form, err = withDerivedFields(a.Form, check.Derived); err != nil {
+	if a.Form, err = withDerivedFields(a.Form, derivedAtFiling(p, check.Derived)); err != nil {
 		return nil, err
 	}
 	return s.computeAndStore(ctx, a, check)
+}
+
+// derivedAtFiling removes from derived, in place, the values that a filing does not get. It is stored as it was typed, and only the
+// fields that no later answer can write are added.
+func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
+	added := slices.Concat(p.Computed, p.Fixed)
+	maps.DeleteFunc(derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
+	return derived
 }
 
 // storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start command.

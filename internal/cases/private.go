@@ -187,14 +187,22 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 	})
 }
 
-// withheldEventFiles returns the attachments of an answer whose stage asks for a hidden field, such as the report on the offers.
+// withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for one, such as the
+// report on the offers.
 func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
+	var corrected procedure.CorrectedFields
+	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
+	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
+		if json.Unmarshal(e.Data, &corrected) == nil && slices.ContainsFunc(corrected.Fields, isHidden) {
+			return e.Files
+		}
+	}
 	var p procedure.Answered
 	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {
 		return nil
 	}
 	stage, _ := m.proc.Stage(p.Stage)
-	if !slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(hidden, field) }) {
+	if !slices.ContainsFunc(stage.Asks, isHidden) {
 		return nil
 	}
 	return e.Files
@@ -223,7 +231,7 @@ func redactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
 	switch e.Type {
 	case procedure.CaseStarted:
 		e.Data, err = omitMembers(e.Data, fields, "filing", "facts")
-	case procedure.TaskAnswered:
+	case procedure.TaskAnswered, procedure.CorrectionProposed, procedure.CaseCorrected:
 		e.Fields, err = omitMembers(e.Fields, fields)
 	}
 	return e, err

@@ -58,6 +58,9 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
 	}
+	if p := m.Case.Correction; p != nil && name == procedure.ConfirmationStage {
+		r.Parties = append(r.Parties, proposersAsParties(p.By)...)
+	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
 		r.Parties = append(r.Parties, m.communityAnswerers()...)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // checkRevised refuses an answer whose purpose is to revise the form, if the form is unchanged.
-func checkRevised(o Action, c correction) error {
+func checkRevised(o Action, c answerForm) error {
 	if o.Needs.Revises && c.amended == nil {
 		return procedure.Invalidf("form.unchanged", "还没有更改任何内容。请先改正选错的栏目；不需要更正的，请选别的答复。")
 	}

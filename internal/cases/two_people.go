@@ -29,6 +29,9 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
 		return p
 	}
+	if t.Stage == procedure.ConfirmationStage && m.Case.Correction != nil {
+		return m.proposalAsAct(t)
+	}
 	add := func(o record.Task) {
 		if o.ActorUser != "" && o.ClosedAt != nil {
 			p.earlier = append(p.earlier, record.Act{User: o.ActorUser, At: *o.ClosedAt})

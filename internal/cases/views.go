@@ -179,11 +179,12 @@ type TaskDetail struct {
 // EventView is one line of the record with its sentence.
 type EventView struct {
 	procedure.Event
-	Text        string              `json:"text"`
-	About       string              `json:"about,omitempty"` // whose task or which child it concerns, where the sentence does not say so
-	Post        string              `json:"post,omitempty"`  // the title of the post in which the actor acted
-	Icon        string              `json:"icon"`
-	Attachments []record.Attachment `json:"attachments"`
+	Text        string                   `json:"text"`
+	About       string                   `json:"about,omitempty"` // whose task or which child it concerns, where the sentence does not say so
+	Post        string                   `json:"post,omitempty"`  // the title of the post in which the actor acted
+	Icon        string                   `json:"icon"`
+	Attachments []record.Attachment      `json:"attachments"`
+	Changes     []procedure.ChangedValue `json:"changes,omitempty" doc:"of a correction: the wrong and the right values"`
 }
 
 // Verification is the result of recomputing the chain of a case.

@@ -27,6 +27,8 @@ type Command struct {
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
 	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
+	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice that it corrects.
+	NoticeTexts map[string]procedure.NoticeRecord `json:"notice_texts,omitempty"`
 	// Persons are the identity numbers in its form. The store keeps only their digests.
 	Persons []procedure.PersonSeen `json:"-"`
 	// Request is the digest of method, path and body. Reusing an idempotency key for a different

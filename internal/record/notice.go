@@ -10,18 +10,20 @@ import (
 
 // Notice is a published text (公告): of a case, or that a list was imported. Days are civil days, inclusive.
 type Notice struct {
-	ID         string    `json:"id"`
-	Case       string    `json:"case"` // empty if the notice announces an imported list
-	District   string    `json:"district"`
-	Title      string    `json:"title"`
-	Text       string    `json:"text"`
-	From       time.Time `json:"from"`
-	Signed     string    `json:"signed,omitempty"`      // who published it; empty: the district
-	Version    string    `json:"version,omitempty"`     // the version of the district's list that it announces
-	ReplacedBy string    `json:"replaced_by,omitempty"` // the version of the list that came after it
-	Until      string    `json:"until,omitempty"`       // last day of the display (公示); empty: it stays
-	Objections string    `json:"objections,omitempty"`  // last day on which one may object; empty: nobody is asked to
-	What       string    `json:"what,omitempty"`        // code of the kind of notice within its procedure
+	ID          string    `json:"id"`
+	Case        string    `json:"case"` // empty if the notice announces an imported list
+	District    string    `json:"district"`
+	Title       string    `json:"title"`
+	Text        string    `json:"text"`
+	From        time.Time `json:"from"`
+	Signed      string    `json:"signed,omitempty"`      // who published it; empty: the district
+	Version     string    `json:"version,omitempty"`     // the version of the district's list that it announces
+	ReplacedBy  string    `json:"replaced_by,omitempty"` // the version of the list that came after it
+	Until       string    `json:"until,omitempty"`       // last day of the display (公示); empty: it stays
+	Objections  string    `json:"objections,omitempty"`  // last day on which one may object; empty: nobody is asked to
+	What        string    `json:"what,omitempty"`        // code of the kind of notice within its procedure
+	Corrects    string    `json:"corrects,omitempty" doc:"of a correction notice: the notice that it corrects"`
+	CorrectedBy []string  `json:"corrected_by,omitempty" doc:"the notices that correct it"`
 	// Series, No and Subject form the printed heading. If they are empty, the title is used. See procedure.Posted.
 	Series  string `json:"series,omitempty"`
 	No      string `json:"no,omitempty"`

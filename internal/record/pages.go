@@ -14,7 +14,7 @@ func ReadAll[T any](read func(after string) (Page[T], error)) ([]T, error) {
 }
 
 // AppendOnce appends each of the values that the list does not have yet.
-func AppendOnce(list []string, values ...string) []string {
+func AppendOnce[T comparable](list []T, values ...T) []T {
 	for _, v := range values {
 		if !slices.Contains(list, v) {
 			list = append(list, v)

@@ -46,6 +46,8 @@ type Case struct {
 	Responsible string `json:"responsible,omitempty" doc:"who was responsible for that system then"`
 	Issuer      string `json:"issuer,omitempty" doc:"an earlier responsible person who had issued the token"`
 
+	Correction *procedure.PendingCorrection `json:"correction,omitempty" doc:"the correction that waits for its confirmation"`
+
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty"`
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`

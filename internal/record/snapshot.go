@@ -13,7 +13,7 @@ import (
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	k := d.Case
 	snapshot := procedure.Snapshot{
-		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "",
+		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
 		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},
 		Sealed:    of.SealedExecuting && k.State == procedure.Executing,
 	}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"log/slog"
+	"slices"
 	"sync"
 
 	"gongzhi/calendar"
@@ -52,7 +53,7 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "cases", Routes: append(s.routes(), s.documentRoutes()...), Documents: s.documentKinds()}
+	return module.Module{Name: "cases", Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
 }
 
 // Reader is the part of the store that this package reads.

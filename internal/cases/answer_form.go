@@ -87,8 +87,8 @@ func (m Loaded) canFillForm(t record.Task) bool {
 	return t.Unfinished() && m.takesForm(t) && m.holdsTask(t)
 }
 
-// correction is the form of a case as an answer would leave it.
-type correction struct {
+// answerForm is the form of a case as an answer would leave it.
+type answerForm struct {
 	form     json.RawMessage
 	check    procedure.Check
 	warnings []procedure.Finding // to store: all if the stage writes the whole application, otherwise the doubts
@@ -110,35 +110,35 @@ func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (pr
 }
 
 // checkCorrectedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
-func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
+func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	w, err := m.applyAnswerForm(t, stored, sent)
 	if err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	if complete := s.extension(m.proc).Complete; complete != nil {
 		var found []procedure.Finding
 		if w.Form, found, err = complete(ctx, m.Case, t, w.Form); err != nil {
-			return correction{}, err
+			return answerForm{}, err
 		}
 		w.Refused = append(w.Refused, found...)
 	}
-	c, who := correction{form: w.Form}, m.correctionFiler(t)
+	c, who := answerForm{form: w.Form}, m.correctionFiler(t)
 	check, err := intake.Check(ctx, c.form, who, s.Clock.Now())
 	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	stage, _ := m.proc.Stage(t.Stage)
 	unchanged := !w.Changed && len(stage.Asks) == 0
@@ -154,7 +154,7 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 		return c, nil
 	}
 	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
-		return correction{}, err
+		return answerForm{}, err
 	}
 	if rewritesApplication(stage) {
 		c.warnings = warningsToStore(m.proc, c.check.Findings)
@@ -190,8 +190,13 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 
 // correctionFiler returns the filer in whose name a form is corrected: the unit that filed the case, even if another holds the task.
 func (m Loaded) correctionFiler(t record.Task) procedure.Filer {
-	stage, _ := m.proc.Stage(t.Stage)
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
+	return m.filerOfTask(t, by)
+}
+
+// filerOfTask is correctionFiler for the answer of by.
+func (m Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
+	stage, _ := m.proc.Stage(t.Stage)
 	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
 	return procedure.Filer{Actor: by, District: m.Case.District, Rules: m.filed, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage,
 		Opened: m.stageReachedAt(t)}
@@ -214,16 +219,16 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 
 // checkAnswerForm validates the form sent with the answer o, and returns the correction. It refuses a form that is unexpected, has a
 // blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
-func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
+func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
-			return correction{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
+			return answerForm{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
 		doubts, err := s.checkStoredForm(ctx, m, t, o)
-		return correction{warnings: doubts}, err
+		return answerForm{warnings: doubts}, err
 	}
 	if !o.Needs.Form {
-		return correction{}, errNoCorrection
+		return answerForm{}, errNoCorrection
 	}
 	c, err := s.checkCorrectedForm(ctx, m, t, form)
 	if err == nil && !c.check.OK {

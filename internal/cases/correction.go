@@ -1,0 +1,175 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file proposes, confirms and withdraws corrections (更正). correction_assess.go finds what follows from one.
+
+// CorrectionRequest is a request to correct values of a case's form.
+type CorrectionRequest struct {
+	Values json.RawMessage `json:"values" doc:"the right value of each field to correct; null clears a field"`
+	Reason string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"required, except for a preview"`
+	Files  []string        `json:"files,omitempty" maxItems:"50"`
+}
+
+// Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it has been confirmed.
+func (s *Service) Correct(ctx context.Context, call idempotency.Call, number string, in CorrectionRequest) (*ActionResult, error) {
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
+		a, err := s.prepareCorrection(ctx, number, in)
+		if err != nil {
+			return s.refuseOrReplay(ctx, call, a, err)
+		}
+		return s.storeAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
+	})
+}
+
+// prepareCorrection validates a correction and returns its command. Nothing is stored.
+func (s *Service) prepareCorrection(ctx context.Context, number string, in CorrectionRequest) (Prepared, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return Prepared{}, err
+	}
+	a := Prepared{Case: m.Case, Input: input{Opinion: in.Reason, files: in.Files}}
+	impact, err := s.assessRequest(ctx, m, in.Values)
+	if err != nil {
+		return a, err
+	}
+	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
+	impact.addTo(&a)
+	if len(impact.Confirmers) > 0 { // the form does not change yet
+		a.Command.Amended, a.Input.fields, a.Input.persons = nil, impact.wanted, nil
+	}
+	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, m.proc, number, impact.form); err != nil {
+		return a, err
+	}
+	needs := Action{ActionView: ActionView{Label: procedure.ActCorrect.Title(), Needs: Needs{Opinion: true}}}
+	return a, s.validateInput(ctx, needs, a.Input, number)
+}
+
+// addTo puts the assessment and the corrected form into a prepared command.
+func (i impact) addTo(a *Prepared) {
+	a.Command.Correction, a.Command.Amended = &i.Correction, &i.amended
+	a.Input.fields, a.Input.noticeTexts, a.Input.persons = i.form, i.noticeTexts, i.persons
+}
+
+// assessRequest checks that the user may correct these values now, and returns what follows from that.
+func (s *Service) assessRequest(ctx context.Context, m Loaded, values json.RawMessage) (impact, error) {
+	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
+		return impact{}, no
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return impact{}, err
+	}
+	if err := m.requireReadable(values); err != nil {
+		return impact{}, err
+	}
+	wanted, outOfBounds, err := m.proc.WithValues(past.form, values)
+	if err != nil {
+		return impact{}, err
+	}
+	if len(outOfBounds) > 0 {
+		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
+	}
+	slips, err := past.findSlips(wanted)
+	if err != nil {
+		return impact{}, err
+	}
+	var by procedure.Actor
+	for _, slip := range slips {
+		actor, no := m.correctorOf(slip.entry, slip.field)
+		if no != nil {
+			return impact{}, no
+		}
+		by = cmp.Or(by, actor)
+	}
+	return s.assess(ctx, past, slips, wanted, by)
+}
+
+// requireReadable refuses values for fields that are hidden from the user, whatever they are, so that no guess is confirmed.
+func (m Loaded) requireReadable(values json.RawMessage) error {
+	hidden, err := m.hiddenFields()
+	var given map[string]json.RawMessage
+	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
+	if slices.ContainsFunc(hidden, func(field string) bool { return given[field] != nil }) {
+		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
+	}
+	return err
+}
+
+// addReassessment assesses the pending correction again for the answer in a, if that confirms it. The case may have moved on since
+// the proposal.
+func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
+	pending := m.Case.Correction
+	confirms := a.Command.Action == procedure.ActAnswer && a.Command.Answer != procedure.Object
+	if pending == nil || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) || !confirms {
+		return nil
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return err
+	}
+	proposal := past.events[pending.Seq-1]
+	wanted := procedure.NewPatch(procedure.FormBefore(past.events, proposal.Seq), proposal.Fields).Merge(past.form)
+	if procedure.IsSameJSON(wanted, past.form) {
+		return procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
+	}
+	slips, err := past.findSlips(wanted)
+	if err != nil {
+		return err
+	}
+	impact, err := s.assess(ctx, past, slips, wanted, pending.By)
+	if err != nil {
+		return err
+	}
+	impact.addTo(a)
+	proposed, err := s.Reader.Command(ctx, proposal.Command)
+	a.Input.formAttachments = proposed.Papers
+	return err
+}
+
+// WithdrawCorrection withdraws the correction that waits for its confirmation.
+func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call, number string) (*ActionResult, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	c, no := m.withdrawalOfCorrection()
+	if no != nil {
+		return s.refuseOrReplay(ctx, call, Prepared{Case: m.Case}, no)
+	}
+	return s.storeAndDeliver(ctx, call, m.Case, nil, c, input{})
+}
+
+// withdrawalOfCorrection returns the command with which the user withdraws the pending correction, and its refusal or nil.
+func (m Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
+	m = m.withSnapshot()
+	c := procedure.Command{Case: m.Case.Number, Action: procedure.ActDropCorrection, Actor: m.who.Actor()}
+	c.Actor = m.chooseActor(c)
+	return c, m.snapshot.May(c)
+}
+
+// proposalAsAct returns the proposal of the pending correction as the act that its confirmer must not have done.
+func (m Loaded) proposalAsAct(t record.Task) twoPersonStep {
+	step := access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit, Strictness: access.RefuseResets}
+	return twoPersonStep{step: step, earlier: []record.Act{{User: m.Case.Correction.By.User, At: t.OpenedAt}}}
+}
+
+// proposersAsParties returns the people who have proposed a correction, and so cannot confirm it.
+func proposersAsParties(by procedure.Actor) (parties []procedure.Party) {
+	for _, user := range []string{by.User, by.For} {
+		if user != "" {
+			parties = append(parties, procedure.Party{User: user, Why: "提出了这次更正"})
+		}
+	}
+	return parties
+}

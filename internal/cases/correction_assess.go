@@ -1,0 +1,323 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A correction is assessed by doing the server's part of the case again: every entry since the slip is checked, and every notice is
+// written, once as it was and once as it should have been. Only the differences count.
+
+// impact is what follows from a correction.
+type impact struct {
+	procedure.Correction
+	by          procedure.Actor
+	wanted      json.RawMessage // the form with the values that the user has corrected
+	form        json.RawMessage // the same with all that is derived from them
+	amended     procedure.Amended
+	noticeTexts map[string]procedure.NoticeRecord
+	persons     []procedure.PersonSeen
+	warnings    []procedure.Finding // that the wrong values did not raise
+}
+
+// assessment is the state of one run through the record.
+type assessment struct {
+	*Service
+	casePast
+	impact
+	slips []slip
+	patch procedure.Patch
+	// was and is are the case with the slip and without, up to the event that is being assessed.
+	was, is variant
+	current entry // the last entry up to that event
+	// failures are the later entries that the corrected values make invalid.
+	failures []failure
+}
+
+// variant is the record of a case up to one event, and its form there.
+type variant struct {
+	events   []procedure.Event
+	form     json.RawMessage
+	previous procedure.Past // the case just before the entry that brought the form
+}
+
+type failure struct {
+	entry   entry
+	finding procedure.Finding
+}
+
+// assess returns what follows when by corrects the slips, so that the form becomes wanted. It refuses a correction that is invalid
+// or comes too late. It stores nothing.
+func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor) (impact, error) {
+	a := assessment{Service: s, casePast: past, slips: slips}
+	rules := past.intake.Corrections
+	a.by, a.wanted, a.Base = by, wanted, past.Case.Seq
+	a.patch = procedure.NewPatch(past.form, rules.SpreadNames(past.form, wanted))
+	a.noticeTexts = map[string]procedure.NoticeRecord{}
+	a.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
+	for _, slip := range slips {
+		a.Titles = record.AppendOnce(a.Titles, past.fieldTitle(slip.field))
+	}
+	if no := rules.FindFinal(a.patch.Members(), nil, past.progress); no != nil {
+		return impact{}, no
+	}
+	if err := a.walkRecord(ctx); err != nil {
+		return impact{}, err
+	}
+	a.impact.form = a.is.form
+	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
+	if i := slices.IndexFunc(slips, func(s slip) bool { return !slices.Contains(a.Fields, s.field) }); i >= 0 {
+		return impact{}, past.errNotEntered(slips[i].field)
+	}
+	facts, err := a.compareFacts(ctx)
+	if err != nil {
+		return impact{}, err
+	}
+	if no := rules.FindFinal(a.Fields, facts, past.progress); no != nil {
+		return impact{}, no
+	}
+	consequences := slices.DeleteFunc(slices.Clone(rules.Consequences), func(c procedure.Consequence) bool {
+		return !c.Matches(a.Fields, facts, past.progress)
+	})
+	if err := a.planRework(consequences); err != nil {
+		return impact{}, err
+	}
+	a.Entries = a.affectedEntries()
+	a.Confirmers, err = a.findConfirmers(ctx, consequences)
+	return a.impact, err
+}
+
+// walkRecord assesses the entries and notices from the first slip on, and leaves both variants at the end of the record.
+func (a *assessment) walkRecord(ctx context.Context) error {
+	entries := a.entries
+	for i, e := range a.events {
+		var err error
+		corrected := e
+		switch {
+		case e.Type == procedure.CaseCorrected: // the earlier events are restated
+			continue
+		case len(entries) > 0 && entries[0].Seq == e.Seq:
+			err = a.assessEntry(ctx, entries[0])
+			entries = entries[1:]
+			e.Fields, corrected.Fields = a.was.form, a.is.form
+		case e.Type == procedure.NoticePosted && e.Seq > a.Since:
+			corrected, err = a.assessNotice(ctx, e, a.events[i+1:])
+		}
+		if err != nil {
+			return err
+		}
+		a.was.events, a.is.events = append(a.was.events, e), append(a.is.events, corrected)
+	}
+	return nil
+}
+
+// assessEntry moves both variants to the entry e, and checks it with the corrected values. It refuses if e is the entry of a slip
+// and has become invalid. A rule that the values meet either on the day of the entry or today refuses nothing.
+func (a *assessment) assessEntry(ctx context.Context, e entry) error {
+	form := e.Fields
+	if e.Seq >= a.Since {
+		form = procedure.NewPatch(a.was.form, a.is.form).Merge(a.patch.Merge(form))
+	}
+	a.current = e
+	a.was.advance(a.Case.Number, e.Fields)
+	a.is.advance(a.Case.Number, form)
+	if procedure.IsSameJSON(e.Fields, form) {
+		return nil
+	}
+	was, is, err := a.checkBoth(ctx, e.At)
+	if err != nil {
+		return err
+	}
+	found := is.newFindings(was)
+	if slices.ContainsFunc(found, IsBlocking) {
+		wasToday, isToday, err := a.checkBoth(ctx, a.now)
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(isToday.check.Findings, IsBlocking) {
+			was, is, found = wasToday, isToday, nil
+		}
+	}
+	a.is.form = a.withDerivedChanges(was, is)
+	a.persons = append(a.persons, is.check.Persons...)
+	return a.noteFindings(found)
+}
+
+// advance moves the variant to an entry that brings form.
+func (v *variant) advance(number string, form json.RawMessage) {
+	v.previous = procedure.Past{Case: number, Events: slices.Clip(v.events), Form: v.form}
+	v.form = form
+}
+
+// noteFindings keeps the new findings about the current entry as warnings or failures, or refuses the correction.
+func (a *assessment) noteFindings(found []procedure.Finding) error {
+	blocking := slices.IndexFunc(found, IsBlocking)
+	if blocking >= 0 && slices.ContainsFunc(a.slips, func(s slip) bool { return s.entry.Seq == a.current.Seq }) {
+		return blockedFilingError(procedure.Check{Findings: found})
+	}
+	if blocking >= 0 {
+		a.failures = append(a.failures, failure{a.current, found[blocking]})
+	}
+	for _, f := range found {
+		if f.Level == procedure.Warn {
+			a.warnings = record.AppendOnce(a.warnings, f)
+		}
+	}
+	return nil
+}
+
+// checkedEntry is the result of checking an entry in one variant. Both forms are as the entry's stage sees them.
+type checkedEntry struct {
+	sent, derived json.RawMessage
+	check         procedure.Check
+}
+
+// newFindings returns the findings of c that the check of the other variant does not have.
+func (c checkedEntry) newFindings(other checkedEntry) []procedure.Finding {
+	return slices.DeleteFunc(slices.Clone(c.check.Findings), func(f procedure.Finding) bool {
+		return slices.ContainsFunc(other.check.Findings, func(o procedure.Finding) bool {
+			return o.Level == f.Level && o.Code == f.Code && o.Field == f.Field && o.Message == f.Message
+		})
+	})
+}
+
+func (a *assessment) checkBoth(ctx context.Context, now time.Time) (was, is checkedEntry, err error) {
+	if was, err = a.checkEntry(ctx, a.was, now); err != nil {
+		return was, is, err
+	}
+	is, err = a.checkEntry(ctx, a.is, now)
+	return was, is, err
+}
+
+// checkEntry checks the current entry in a variant, as if it were sent at now. A refusal of the whole form becomes a finding.
+func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (checkedEntry, error) {
+	ctx = v.previous.Context(ctx)
+	c := checkedEntry{sent: a.focus(v.form)}
+	c.derived = c.sent
+	var refused []procedure.Finding
+	var err error
+	if complete := a.extension(a.proc).Complete; complete != nil && a.current.task.ID != "" {
+		c.derived, refused, err = complete(ctx, a.Case, a.current.task, c.sent)
+	}
+	if err == nil {
+		c.check, err = a.intake.Check(ctx, c.derived, a.filer(), now)
+	}
+	if no := procedure.AsError(err); no != nil {
+		found := procedure.Finding{Level: procedure.Block, Code: no.Code, Message: no.Message}
+		return checkedEntry{c.sent, c.sent, procedure.Check{Findings: []procedure.Finding{found}}}, nil
+	}
+	if err != nil {
+		return c, err
+	}
+	c.check.Findings = withUnitFindings(append(refused, c.check.Findings...), c.derived, a.filer().Actor, a.who.Units(), false)
+	if a.current.task.ID == "" {
+		c.check.Derived = derivedAtFiling(a.proc, c.check.Derived)
+	}
+	c.derived, err = withDerivedFields(c.derived, c.check.Derived)
+	return c, err
+}
+
+// focus returns a stored form as the stage of the current entry sees it.
+func (a *assessment) focus(form json.RawMessage) json.RawMessage {
+	focused, _ := a.proc.Focus(a.current.task.Stage, a.current.task.Set, form, form)
+	return focused
+}
+
+// filer returns in whose name the current entry is checked.
+func (a *assessment) filer() procedure.Filer {
+	if a.current.task.ID == "" {
+		return procedure.Filer{Actor: a.progress.Pinned.Initiator, District: a.Case.District, Rules: a.filed}
+	}
+	return a.filerOfTask(a.current.task, a.current.Actor)
+}
+
+// withDerivedChanges returns the corrected form of the current entry with what its stage derives from the corrected values. A field
+// that comes out alike in both variants keeps its stored value, even if today's data would give another.
+func (a *assessment) withDerivedChanges(was, is checkedEntry) json.RawMessage {
+	affected := slices.Concat(procedure.NewPatch(was.derived, is.derived).Members(), procedure.NewPatch(was.sent, is.sent).Members())
+	fields := slices.DeleteFunc(procedure.NewPatch(is.sent, is.derived).Members(), func(f string) bool { return !slices.Contains(affected, f) })
+	return a.proc.WithFocusedValues(a.current.task.Stage, a.current.task.Set, a.is.form, is.derived, fields)
+}
+
+// file returns the filing and the title that the current entry yields in a variant.
+func (a *assessment) file(ctx context.Context, v variant) (procedure.Filing, string, error) {
+	return a.intake.File(v.previous.Context(ctx), a.focus(v.form), a.filer(), a.current.At)
+}
+
+// compareFacts sets the title and the facts of the corrected case, and returns the names of the facts that change.
+func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
+	was, wasTitle, err := a.file(ctx, a.was)
+	if err != nil {
+		return nil, err
+	}
+	is, title, err := a.file(ctx, a.is)
+	if err != nil {
+		return nil, err
+	}
+	if title == wasTitle {
+		title = a.Case.Title
+	}
+	a.FactsBefore = was.Facts
+	a.amended = procedure.Amended{Title: title, Facts: is.Facts, Urgency: is.Urgency}
+	if is.KeptFrom != was.KeptFrom {
+		a.amended.KeptFrom = is.KeptFrom
+	}
+	return procedure.NewPatch(was.Facts, is.Facts).Members(), nil
+}
+
+// planRework decides whether the case goes back, and what is done again. It refuses if a running case cannot go back that far.
+func (a *assessment) planRework(consequences []procedure.Consequence) error {
+	var rework procedure.Rework
+	needed := len(a.failures) > 0
+	for _, f := range a.failures {
+		rework.Stages = record.AppendOnce(rework.Stages, f.entry.task.Stage)
+	}
+	for _, c := range consequences {
+		if c.Rework != nil {
+			needed = true
+			rework.Stages = record.AppendOnce(rework.Stages, c.Rework.Stages...)
+			rework.Notices = record.AppendOnce(rework.Notices, c.Rework.Notices...)
+		}
+	}
+	if !needed || !a.Case.State.Open() {
+		a.AffectsResult = needed
+		return nil
+	}
+	rules := a.intake.Corrections
+	section := rules.OpenSection(a.proc, a.progress.History)
+	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(section, stage) }
+	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
+		no := procedure.CannotGoBack(rules.Instead)
+		no.Message = "更正以后，「" + a.failures[i].entry.title() + "」登记的内容就不成立了：" + procedure.FullStop(a.failures[i].finding.Message) +
+			"那里也填错了的，请一并更正。" + no.Message
+		return no
+	}
+	if section == nil || slices.ContainsFunc(rework.Stages, isOutside) {
+		return procedure.CannotGoBack(rules.Instead)
+	}
+	a.Rework = &rework
+	return nil
+}
+
+// affectedEntries returns the case's register entries that have a corrected field, ready to be written again.
+func (a *assessment) affectedEntries() (rows []procedure.Registered) {
+	for _, e := range a.events[a.Since:] {
+		var row procedure.Registered
+		if e.Type != procedure.RegisterEntered || json.Unmarshal(e.Data, &row) != nil || row.Replaces != 0 {
+			continue
+		}
+		fields := slices.Concat(procedure.Map(row.Columns, func(c procedure.Column) string { return c.Field }),
+			procedure.Map(row.Sources, func(s procedure.Source) string { return s.Table }), []string{row.KeyField})
+		if slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(a.Fields, field) }) {
+			row.Replaces, row.EnteredAt = e.Seq, e.At
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}

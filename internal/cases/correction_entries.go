@@ -1,0 +1,168 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file finds who has entered a value, and so may correct it.
+
+// casePast is the restated record of a case, with every version of its form.
+type casePast struct {
+	Loaded
+	intake   procedure.Intake
+	events   []procedure.Event // restated; the first has the filed form
+	stored   []procedure.Event // the same as they are stored
+	entries  []entry
+	form     json.RawMessage // in force
+	progress procedure.Progress
+}
+
+// entry is the filing, or an answer that brought a form.
+type entry struct {
+	procedure.Event             // its Fields are the form
+	task            record.Task // zero for the filing
+}
+
+// title returns the name of the step at which the entry was made.
+func (e entry) title() string {
+	if e.task.ID == "" {
+		return "发起"
+	}
+	return e.task.Title
+}
+
+// loadPast reads the record of a case up to the event at which m was loaded.
+func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error) {
+	p.Loaded = m
+	if p.intake, err = s.IntakeOf(ctx, m.proc); err != nil {
+		return p, err
+	}
+	if p.stored, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {
+		return p, err
+	}
+	p.events = procedure.Restate(p.stored)
+	p.form = procedure.FormBefore(p.events, m.Case.Seq+1)
+	p.progress.Form, p.progress.Today = p.form, calendar.DateOf(m.now)
+	if err := p.progress.Fold(p.stored, nil); err != nil {
+		return p, err
+	}
+	p.entries = []entry{{Event: p.events[0]}}
+	for _, answer := range p.progress.Answers {
+		if answer.CarriedForm() != nil {
+			p.entries = append(p.entries, entry{answer.Event, m.findTask(answer.Task)})
+		}
+	}
+	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
+	return p, nil
+}
+
+// loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does.
+func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) ([]procedure.Event, error) {
+	events, err := s.Reader.Events(ctx, c.Number, 0, int(c.Seq))
+	if err != nil {
+		return nil, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	if len(filing.Versions) > 0 {
+		filing.Form = filing.Versions[0].Form
+	}
+	return procedure.WithFiledForm(events, filing.Form), err
+}
+
+// findTask returns the case's task with an id, or the zero Task.
+func (m Loaded) findTask(id string) record.Task {
+	if i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
+		return m.Tasks[i]
+	}
+	return record.Task{}
+}
+
+// slip is a wrong value, with the entry that brought it.
+type slip struct {
+	field string
+	entry entry
+}
+
+// findSlips returns the entry of each value that the form wanted corrects. It refuses a value that nobody has typed.
+func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
+	edits := procedure.NewPatch(p.form, wanted).Edits()
+	if len(edits) == 0 {
+		return nil, procedure.Invalidf("correction.unchanged", "还没有更改任何内容。")
+	}
+	var slips []slip
+	for _, edit := range edits {
+		first := len(p.entries) - 1
+		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) {
+			first--
+		}
+		i := slices.IndexFunc(p.entries[first:], func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, edit.Field()) })
+		if i < 0 {
+			return nil, p.errNotEntered(edit.Field())
+		}
+		slips = append(slips, slip{edit.Field(), p.entries[first+i]})
+	}
+	return slips, nil
+}
+
+// errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
+func (m Loaded) errNotEntered(field string) *procedure.Error {
+	return procedure.Conflictf("correction.not_entered", "「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。", m.fieldTitle(field))
+}
+
+func (m Loaded) fieldTitle(field string) string {
+	titles, _ := m.proc.Fields()
+	return cmp.Or(titles[field], field)
+}
+
+// ownersOf returns the posts that may correct an entry, the one that made it first. Residents, schedules and other systems cannot
+// correct anything, so the posts that have taken over their entry act for them.
+func (m Loaded) ownersOf(e entry) []procedure.Holder {
+	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
+		return []procedure.Holder{e.task.Post(), e.task.Holder}
+	}
+	if e.task.ID == "" && isStaff(e.Actor) {
+		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: e.Actor.Role}}
+	}
+	stage := e.task.Stage
+	if stage == "" && len(m.Tasks) > 0 {
+		stage = m.Tasks[0].Stage
+	}
+	var posts []procedure.Holder
+	for _, t := range m.Tasks {
+		if t.Stage == stage && t.Added == "" && t.Holder.Role != procedure.Service {
+			posts = append(posts, t.Post())
+		}
+	}
+	return posts
+}
+
+// isStaff reports whether an actor is a person in a post.
+func isStaff(a procedure.Actor) bool {
+	return !a.IsSystem() && a.Role != procedure.Resident && a.Role != procedure.Service
+}
+
+// correctorOf returns the actor as which the user corrects a field of an entry, or the refusal. The recusal of its stage applies.
+func (m Loaded) correctorOf(e entry, field string) (procedure.Actor, *procedure.Error) {
+	if by, applicant := m.applicantActor(); applicant && e.task.ID == "" && isStaff(by) {
+		return by, nil
+	}
+	owners := m.ownersOf(e)
+	for _, post := range owners {
+		if by, holds := m.who.ActorFor(post, m.Case.Kind); holds {
+			return by, m.checkStageRecusal(by, e.task.Stage, post.Unit)
+		}
+	}
+	who := "别的岗位"
+	if len(owners) > 0 {
+		who = owners[0].Post()
+	}
+	return procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "correction.not_yours",
+		"「%s」是在「%s」时填写的，须由%s更正。可以把正确的内容告诉对方。", m.fieldTitle(field), e.title(), who)
+}

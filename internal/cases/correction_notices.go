@@ -1,0 +1,77 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+)
+
+// writtenNotice is what a notice says in one variant of its case.
+type writtenNotice struct {
+	title, text string
+	facts       json.RawMessage
+}
+
+// assessNotice writes the notice of the event e in both variants, and adds a correction notice if they differ. It returns e with the
+// facts that the notice should have stated. later are the events after e.
+func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later []procedure.Event) (procedure.Event, error) {
+	var n procedure.Posted
+	if err := json.Unmarshal(e.Data, &n); err != nil {
+		return e, err
+	}
+	if read := a.intake.ReadFormerNotice; read != nil && n.What == "" {
+		var err error
+		if n, err = read(a.progress.Pinned, n); err != nil {
+			return e, err
+		}
+	}
+	if n.What == "" || n.Corrects != "" || !e.Actor.IsSystem() {
+		return e, nil
+	}
+	was, err := a.writeNotice(ctx, a.was, n, later)
+	if err != nil {
+		return e, err
+	}
+	is, err := a.writeNotice(ctx, a.is, n, later)
+	if err != nil || was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts) {
+		return e, err
+	}
+	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
+	a.noticeTexts[n.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
+	a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Recorded(e)))
+	return e.WithNoticeFacts(is.facts), nil
+}
+
+// writeNotice returns what the published notice n says in a variant, as far as that depends on the form.
+func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Posted, later []procedure.Event) (writtenNotice, error) {
+	drafted := n
+	if draft := a.intake.DraftNotice; draft != nil {
+		filing, _, err := a.file(ctx, v)
+		if err != nil {
+			return writtenNotice{}, err
+		}
+		if drafted, err = draft(filing.Facts, n); err != nil {
+			return writtenNotice{}, err
+		}
+	}
+	written := writtenNotice{title: drafted.Title, text: drafted.Blocks().String(), facts: drafted.Facts}
+	if a.intake.WriteNotice == nil {
+		return written, nil
+	}
+	before := v.events
+	if len(later) > 0 && later[0].Type == procedure.CaseClosed {
+		before = append(slices.Clip(before), later[0])
+	}
+	added, err := a.intake.WriteNotice(n, v.form, before)
+	if err != nil {
+		return written, err
+	}
+	written.text = blocks.Join(drafted.Blocks(), added.Body).String()
+	if added.Facts != nil {
+		written.facts, err = json.Marshal(added.Facts)
+	}
+	return written, err
+}

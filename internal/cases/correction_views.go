@@ -1,0 +1,247 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+)
+
+// CorrectionsView is what can be corrected in a case, and what has been.
+type CorrectionsView struct {
+	Fields  []CorrectableField `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
+	WhyNot  string             `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
+	Pending *CorrectionRecord    `json:"pending,omitempty"`
+	Made    []CorrectionRecord   `json:"made" doc:"oldest first"`
+}
+
+// CorrectableField says who has entered a field, and whether the session may correct it.
+type CorrectableField struct {
+	Field   string            `json:"field"`
+	Title   string            `json:"title"`
+	Step    string            `json:"step" doc:"at which it was entered: 发起, or the title of a stage"`
+	Allowed bool              `json:"allowed"`
+	WhyNot  string            `json:"why_not,omitempty"`
+	Owner   *procedure.Holder `json:"owner,omitempty" doc:"the other post that may correct it; a copy with an opinion asks it to"`
+}
+
+// CorrectionRecord is a correction that was proposed or made.
+type CorrectionRecord struct {
+	Seq         int64                    `json:"seq"`
+	At          time.Time                `json:"at"`
+	By          string                   `json:"by"`
+	Reason      string                   `json:"reason"`
+	Changes     []procedure.ChangedValue `json:"changes" doc:"without the fields that are hidden from the session"`
+	Attachments []record.Attachment      `json:"attachments,omitempty"`
+	MayWithdraw bool                     `json:"may_withdraw,omitempty"`
+}
+
+// CorrectionPreview is what would follow from a correction.
+type CorrectionPreview struct {
+	OK         bool                      `json:"ok"`
+	Findings   []procedure.Finding       `json:"findings" doc:"why it would be refused, or else warnings"`
+	Changes    []procedure.ChangedValue  `json:"changes" doc:"with the values that are derived from the corrected ones"`
+	Confirmers []procedure.Confirmer     `json:"confirmers" doc:"none: it takes effect at once"`
+	GoesBack   bool                      `json:"goes_back" doc:"the path changes; the other tasks wait until it is confirmed"`
+	Again      []StageRef                `json:"again" doc:"the stages that are asked again, if the new path has them"`
+	Notices    []CorrectionNoticePreview `json:"notices"`
+	Reissued   []string                  `json:"reissued" doc:"the titles of the registers, letters and displays that are written anew"`
+	// AffectsResult: see procedure.Correction.
+	AffectsResult bool `json:"affects_result,omitempty" doc:"the closed case might have ended otherwise; its result stands"`
+}
+
+// CorrectionNoticePreview is a correction notice before it is published.
+type CorrectionNoticePreview struct {
+	Title string      `json:"title"`
+	Body  blocks.Body `json:"body"`
+}
+
+// Corrections returns the fields of a case that can be corrected, and its corrections.
+func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsView, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+	view := CorrectionsView{Fields: past.correctableFields(hidden), Made: []CorrectionRecord{}}
+	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
+		view.WhyNot = no.Message
+	}
+	for _, e := range past.stored {
+		var made procedure.Corrected
+		if e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &made) == nil {
+			view.Made = append(view.Made, m.correctionRecord(past.stored, e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], hidden))
+		}
+	}
+	if p := m.Case.Correction; p != nil {
+		proposal := past.stored[p.Seq-1]
+		view.Pending = new(m.correctionRecord(past.stored, proposal, proposal, hidden))
+		_, no := m.withdrawalOfCorrection()
+		view.Pending.MayWithdraw = no == nil
+		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, hidden)
+	}
+	return &view, err
+}
+
+// correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason.
+func (m Loaded) correctionRecord(stored []procedure.Event, e, proposal procedure.Event, hidden []string) CorrectionRecord {
+	changes := m.describeChanges(procedure.FormBefore(stored, e.Seq), e.Fields, hidden)
+	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
+}
+
+// describeChanges returns the values in which two forms differ, without the hidden fields; never nil.
+func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
+	units := m.who.Units()
+	changes := m.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
+	return slices.DeleteFunc(append([]procedure.ChangedValue{}, changes...), func(c procedure.ChangedValue) bool {
+		return slices.Contains(hidden, c.Field)
+	})
+}
+
+// correctableFields returns the fields that some entry could have brought, in the order of their entries, without the hidden ones.
+func (p casePast) correctableFields(hidden []string) []CorrectableField {
+	titles, _ := p.proc.Fields()
+	fields := []CorrectableField{}
+	seqs := map[string]int64{}
+	for _, name := range slices.Sorted(maps.Keys(titles)) {
+		entries := p.entriesOf(name)
+		if len(entries) == 0 || slices.Contains(hidden, name) {
+			continue
+		}
+		own := slices.IndexFunc(entries, func(e entry) bool {
+			_, no := p.correctorOf(e, name)
+			return no == nil
+		})
+		e := entries[max(own, 0)]
+		f := CorrectableField{Field: name, Title: titles[name], Step: e.title()}
+		_, no := p.correctorOf(e, name)
+		if final := p.intake.Corrections.FindFinal([]string{name}, nil, p.progress); final != nil {
+			no = final
+		} else if owners := p.ownersOf(e); no != nil && len(owners) > 0 {
+			f.Owner = &owners[0]
+		}
+		if f.Allowed = no == nil; !f.Allowed {
+			f.WhyNot = no.Message
+		}
+		fields, seqs[name] = append(fields, f), e.Seq
+	}
+	slices.SortStableFunc(fields, func(a, b CorrectableField) int { return cmp.Compare(seqs[a.Field], seqs[b.Field]) })
+	return fields
+}
+
+// entriesOf returns the entries that have written a field, the latest first. If none has, it returns the first that could have.
+func (p casePast) entriesOf(field string) (written []entry) {
+	var previous json.RawMessage
+	var able []entry
+	for _, e := range p.entries {
+		var form map[string]json.RawMessage
+		_ = json.Unmarshal(e.Fields, &form) // a stored form is an object
+		if p.proc.IsEnteredAt(e.task.Stage, field) {
+			able = append(able, e)
+			if !procedure.IsSameJSON(previous, form[field]) {
+				written = slices.Insert(written, 0, e)
+			}
+		}
+		previous = form[field]
+	}
+	if len(written) == 0 {
+		return able[:min(1, len(able))]
+	}
+	return written
+}
+
+// PreviewCorrection returns what would follow from a correction, or why it would be refused. It stores nothing.
+func (s *Service) PreviewCorrection(ctx context.Context, number string, in CorrectionRequest) (*CorrectionPreview, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	preview := CorrectionPreview{
+		Findings: []procedure.Finding{}, Changes: []procedure.ChangedValue{}, Confirmers: []procedure.Confirmer{}, Again: []StageRef{},
+		Notices: []CorrectionNoticePreview{}, Reissued: []string{},
+	}
+	impact, err := s.assessRequest(ctx, m, in.Values)
+	if no := procedure.AsError(err); no != nil {
+		preview.Findings = refusalAsFindings(no)
+		return &preview, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+	current, err := s.Reader.CaseForm(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	preview.OK, preview.AffectsResult = true, impact.AffectsResult
+	preview.Changes = m.describeChanges(current, impact.form, hidden)
+	preview.Findings = append(preview.Findings, impact.warnings...)
+	preview.Confirmers = append(preview.Confirmers, impact.Confirmers...)
+	for _, n := range impact.Notices {
+		body := blocks.Join(n.Blocks(), impact.noticeTexts[n.Corrects].Body)
+		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: n.Title, Body: body.Layout()})
+	}
+	for _, row := range impact.Entries {
+		preview.Reissued = record.AppendOnce(preview.Reissued, "台账「"+row.Register+"」")
+	}
+	if impact.Rework != nil {
+		preview.GoesBack = true
+		preview.Again = m.enteredStages(impact.Rework.Stages)
+	}
+	return &preview, nil
+}
+
+// enteredStages returns those of the named stages that the case has entered, in that order; never nil.
+func (m Loaded) enteredStages(names []string) []StageRef {
+	refs := []StageRef{}
+	for _, stage := range m.stages {
+		if slices.Contains(names, stage.Stage) {
+			refs = record.AppendOnce(refs, StageRef{Stage: stage.Stage, Title: stage.Title})
+		}
+	}
+	return refs
+}
+
+// refusalAsFindings returns a refusal as blocking findings, one for each field that it names.
+func refusalAsFindings(no *procedure.Error) (found procedure.Findings) {
+	for _, f := range no.Fields {
+		found.Block(f.Code, strings.TrimPrefix(strings.TrimPrefix(f.Path, "form"), "."), "%s", f.Message)
+	}
+	if len(found) == 0 {
+		found.Block(no.Code, "", "%s", no.Message)
+	}
+	return found
+}
+
+// changesByEvent returns, by event number, the values that those of events change which propose or make a correction.
+func (s *Service) changesByEvent(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) (map[int64][]procedure.ChangedValue, error) {
+	corrections := slices.DeleteFunc(slices.Clone(events), func(e procedure.Event) bool {
+		return e.Type != procedure.CaseCorrected && e.Type != procedure.CorrectionProposed
+	})
+	if len(corrections) == 0 {
+		return nil, nil
+	}
+	stored, err := s.loadEventsWithFiledForm(ctx, m.Case)
+	changes := map[int64][]procedure.ChangedValue{}
+	for _, e := range corrections {
+		changes[e.Seq] = m.describeChanges(procedure.FormBefore(stored, e.Seq), e.Fields, hidden)
+	}
+	return changes, err
+}

@@ -1,0 +1,179 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A correction (更正) replaces values that a filing or an answer has entered by mistake. The server assesses what follows from it, and
+// sends that with the command. The workflow asks those who must confirm, records it, and goes back if the path changes.
+
+// Correction is the server's assessment of a correction. It comes with ActCorrect, and again with each answer that confirms it.
+// If the command can make it take effect, Command.Amended has the new title and facts.
+type Correction struct {
+	CorrectedFields
+	// Base is the last event that the assessment has seen. The case refuses it if it has moved on since.
+	Base int64 `json:"base"`
+	// FactsBefore are the facts of the uncorrected form. The workflow takes only what differs from them.
+	FactsBefore json.RawMessage `json:"facts_before,omitempty"`
+	Confirmers  []Confirmer     `json:"confirmers,omitempty"` // none: it takes effect at once
+	Rework      *Rework         `json:"rework,omitempty"`     // nil: the path stands
+	// Notices are the correction notices to publish. The recorder adds their texts from the stored command.
+	Notices []Posted     `json:"notices,omitempty"`
+	Entries []Registered `json:"entries,omitempty"` // the register entries to write again
+	// AffectsResult marks the correction of a closed case that might have ended otherwise. Its result stands.
+	AffectsResult bool `json:"affects_result,omitempty"`
+}
+
+// CorrectedFields says which fields a correction changes, and since when. It has no values, which may be private.
+type CorrectedFields struct {
+	Fields []string `json:"fields"` // with those that are derived from the corrected ones
+	Titles []string `json:"titles"` // of the fields that the user has corrected
+	// Since is the event that entered the first wrong value. The forms from that event on are restated: see Restate.
+	Since int64 `json:"since"`
+}
+
+// Confirmer is a post that must confirm a correction.
+type Confirmer struct {
+	Holder Holder `json:"holder"`
+	Why    string `json:"why"` // Chinese: 审核过这些内容（联审）
+	// Review is the stage at which the post has reviewed the wrong value, if the case can go back to it.
+	Review string `json:"review,omitempty"`
+}
+
+// Rework says what is done again when a case goes back. All other answers and notices stand, if the new path still has them.
+type Rework struct {
+	Stages  []string `json:"stages,omitempty"`  // are asked again
+	Notices []string `json:"notices,omitempty"` // by Posted.What: are published and displayed again
+}
+
+// Proposal is the payload of CorrectionProposed. The event's Fields are the form as the proposer wants it.
+type Proposal struct {
+	CorrectedFields
+	Holds bool `json:"holds,omitempty"` // the case will go back, so its other tasks wait
+}
+
+// PendingCorrection is a correction that waits for its confirmation. A case has at most one.
+type PendingCorrection struct {
+	Seq    int64    `json:"seq" doc:"the event that proposed it"`
+	By     Actor    `json:"by"`
+	Titles []string `json:"titles" doc:"of the fields"`
+	Holds  bool     `json:"holds,omitempty" doc:"the other tasks of the case cannot be answered meanwhile"`
+}
+
+// Corrected is the payload of CaseCorrected. The event's Fields are the corrected form, which is the current one from then on.
+type Corrected struct {
+	CorrectedFields
+	Amends        Amends `json:"amends"`
+	Proposal      int64  `json:"proposal,omitempty"` // the event that proposed it; 0: nobody had to confirm
+	GoesBack      bool   `json:"goes_back,omitempty"`
+	AffectsResult bool   `json:"affects_result,omitempty"`
+}
+
+// Abandoned is the payload of CorrectionDropped.
+type Abandoned struct {
+	Proposal int64 `json:"proposal"`
+	Refused  bool  `json:"refused,omitempty"` // by a confirmer; otherwise its proposer has withdrawn it
+}
+
+// ConfirmationStage is the name of the stage in which a correction is confirmed, and NoticeOfCorrection the code of a correction notice.
+// No name in a procedure has a capital letter.
+const (
+	ConfirmationStage  = "Correction"
+	NoticeOfCorrection = "Correction"
+)
+
+// Reconsider is the answer of a reviewer who accepts a correction, and wants to decide again in the light of it.
+const Reconsider Answer = "reconsider"
+
+// confirmation returns the stage in which a correction is confirmed. Every procedure has it without declaring it. Whoever is recused
+// from any stage as a party is recused from this one.
+func (p Procedure) confirmation() Stage {
+	stage := Stage{
+		Name: ConfirmationStage, Title: "确认更正", Does: "核对并确认更正", Binding: true, Undated: "没有法定期限，请尽快办理",
+		Basis:      Basis{Text: "本平台设定：别人已经用过或者已经公开的内容，更正须经第二个人确认", Tag: "D"},
+		Seat:       Seat{Where: AtTarget},
+		EscalateTo: Seat{Role: GovernmentOffice, Where: AtDistrict},
+		Editing:    Editing{Irrevocable: true},
+		Options: []Option{
+			{Answer: Agree, Label: "同意更正", Said: "同意更正", Effect: Forward, After: "该确认的都同意以后，更正生效"},
+			{Answer: Reconsider, Label: "同意更正，我要重新决定", Said: "同意更正，重新决定", Effect: Forward, After: "更正生效以后，办件回到您办过的环节"},
+			{Answer: Object, Label: "不予更正", Said: "不予更正", Effect: Stop, Opinion: true, After: "内容不改，办件照原样办理"},
+		},
+	}
+	for _, s := range p.Stages {
+		stage.Excludes = append(stage.Excludes, s.Excludes...)
+	}
+	slices.Sort(stage.Excludes)
+	stage.Excludes = slices.Compact(stage.Excludes)
+	return stage
+}
+
+// checkCorrect refuses a correction while another one waits for its confirmation.
+func (d Snapshot) checkCorrect() *Error {
+	if p := d.Correction; p != nil {
+		return Conflictf("correction.pending", "%s提出的更正（%s）还在等确认。请等它有了结果，或者先撤回它。", p.By.Name, quoteTitles(p.Titles))
+	}
+	return nil
+}
+
+// checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it.
+func (d Snapshot) checkDropCorrection(by Actor) *Error {
+	p := d.Correction
+	switch {
+	case p == nil:
+		return Conflictf("correction.none", "没有等待确认的更正。")
+	case by.User != p.By.User && (by.Unit != p.By.Unit || by.Role != p.By.Role):
+		return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由本人或者同一岗位的人撤回。", p.By.Name)
+	}
+	return nil
+}
+
+// checkNotHeld refuses to answer t while a correction waits that will send the case back.
+func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
+	if p := d.Correction; p != nil && p.Holds && t.Stage.Name != ConfirmationStage {
+		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, quoteTitles(p.Titles))
+	}
+	return nil
+}
+
+// CannotGoBack returns the refusal of a correction that changes a part of the path which cannot be repeated. instead names the remedy.
+func CannotGoBack(instead string) *Error {
+	if instead == "" {
+		instead = "请撤销这件办件（不能撤销的，请运行监控终止），按正确的内容重新发起"
+	}
+	return Conflictf("correction.final", "这样更正会改变已经办过、不能重办的环节。%s", FullStop(instead))
+}
+
+func quoteTitles(titles []string) string { return "「" + strings.Join(titles, "」「") + "」" }
+
+func describeProposal(e Event, p Proposal) string {
+	text := actorPrefix(e) + "提出更正" + quoteTitles(p.Titles) + "，等待确认。"
+	if p.Holds {
+		text += "其间其他待办暂不能办理。"
+	}
+	return text
+}
+
+func describeCorrection(e Event, p Corrected) string {
+	text := fmt.Sprintf("%s更正%s（第 %d 版）。", actorPrefix(e), quoteTitles(p.Titles), p.Amends.Version)
+	if p.Proposal != 0 {
+		text = fmt.Sprintf("%s的更正经确认生效（第 %d 版）。", quoteTitles(p.Titles), p.Amends.Version)
+	}
+	if p.GoesBack {
+		text += "受影响的环节重新办理。"
+	}
+	if p.AffectsResult {
+		text += "按更正后的内容，当时的办理可能不同；办件已经结束，结果不变。"
+	}
+	return text
+}
+
+func describeAbandoned(e Event, p Abandoned) string {
+	if p.Refused {
+		return "更正没有得到确认，内容不变。"
+	}
+	return actorPrefix(e) + "撤回更正，内容不变。"
+}

@@ -1,0 +1,134 @@
+package procedure
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+)
+
+// CorrectionRules is what a procedure declares about corrections. With the zero value every entered field can be corrected, and no
+// correction changes the path.
+type CorrectionRules struct {
+	// Clerical are the fields that nobody reviews, such as a contact.
+	Clerical []string
+	// Names are the dotted paths, without row numbers, that hold the same names: people, votes.name. A name that is corrected in
+	// one of them is corrected in all.
+	Names []string
+	// Sections has the stages of each part of the workflow that can be run again (workflows.Case.Repeatable).
+	Sections     [][]string
+	Consequences []Consequence
+	Finals       []Final
+	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
+	Instead string
+}
+
+// Trigger selects corrections by what they change, and by how far the case has come.
+type Trigger struct {
+	Fields []string  // of the form
+	Facts  []string  // members of the workflow's facts, by their JSON names
+	Once   Condition // nil: from the filing on
+}
+
+// Consequence is what follows from a correction beyond the general rules.
+type Consequence struct {
+	Trigger
+	// Rework makes the case go back. It may be empty: the stages and holders that are new on the path are asked in any case.
+	Rework *Rework
+	// Confirmer is a post that must confirm. Why is the Chinese reason that it is shown.
+	Confirmer Seat
+	Why       string
+}
+
+// Final is a point of no return: from there on a correction is refused.
+type Final struct {
+	Trigger
+	Why     string // Chinese: 合同已经签订
+	Basis   Basis
+	Instead string // Chinese: the remedy, which must be on offer then
+}
+
+// Progress is how far a case has come.
+type Progress struct {
+	History
+	Form  json.RawMessage // in force, before the correction
+	Today calendar.Date
+}
+
+// Condition tests the progress of a case.
+type Condition func(Progress) bool
+
+// OnceEntered returns the condition that the case has come to one of the stages.
+func OnceEntered(stages ...string) Condition {
+	return func(p Progress) bool { return slices.ContainsFunc(stages, p.HasEntered) }
+}
+
+// OncePassed returns the condition that the case has left one of the stages with an answer.
+func OncePassed(stages ...string) Condition {
+	return func(p Progress) bool { return slices.ContainsFunc(stages, p.HasPassed) }
+}
+
+// OncePosted returns the condition that the case has published a notice with one of the codes.
+func OncePosted(codes ...string) Condition {
+	return func(p Progress) bool {
+		return slices.ContainsFunc(p.Notices, func(n PostedNotice) bool { return slices.Contains(codes, n.What) })
+	}
+}
+
+// Matches reports whether the trigger selects a correction that changes these fields and facts now.
+func (t Trigger) Matches(fields, facts []string, now Progress) bool {
+	return (shareElement(t.Fields, fields) || shareElement(t.Facts, facts)) && (t.Once == nil || t.Once(now))
+}
+
+func shareElement(a, b []string) bool {
+	return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
+}
+
+// FindFinal returns the refusal of a correction that changes these fields and facts after their point of no return, or nil.
+func (r CorrectionRules) FindFinal(fields, facts []string, now Progress) *Error {
+	for _, f := range r.Finals {
+		if f.Matches(fields, facts, now) {
+			return Conflictf("correction.final", "%s，不能再更正（%s）。%s", f.Why, f.Basis.Text, FullStop(f.Instead))
+		}
+	}
+	return nil
+}
+
+// OpenSection returns the stages of the section in which a running case stands, or nil.
+func (r CorrectionRules) OpenSection(p Procedure, h History) []string {
+	if h.Closing != nil {
+		return nil
+	}
+	for _, entry := range slices.Backward(h.Entries) {
+		if stage, _ := p.Stage(entry.Stage); stage.Amends != nil {
+			continue
+		}
+		if i := slices.IndexFunc(r.Sections, func(s []string) bool { return slices.Contains(s, entry.Stage) }); i >= 0 {
+			return r.Sections[i]
+		}
+		break
+	}
+	return nil
+}
+
+// IsReviewOf reports whether an answer to the stage approves a field that was entered before. By default a stage that can refuse or
+// return the case reviews every field, unless it only collects opinions.
+func (s Stage) IsReviewOf(field string) bool {
+	if s.Reviews != nil {
+		return slices.Contains(s.Reviews, field)
+	}
+	return s.Sign != Collect && s.Amends == nil && slices.ContainsFunc(s.Options, Option.IsRefusal)
+}
+
+// IsRefusal reports whether the answer refuses or returns what others have submitted. Giving up one's own matter does not.
+func (o Option) IsRefusal() bool {
+	return o.Answer != Abandon && (o.Effect != Forward || o.Answer == Object || o.Answer == Supplement)
+}
+
+// IsEnteredAt reports whether the holder of a stage types a field; the empty stage is the filing.
+func (p Procedure) IsEnteredAt(stage, field string) bool {
+	if t := p.findTable(field); t != nil {
+		return t.Stage == stage
+	}
+	return !slices.Contains(p.Computed, field) && slices.Contains(p.Writable(stage), field)
+}

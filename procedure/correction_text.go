@@ -1,0 +1,153 @@
+package procedure
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure/blocks"
+	"gongzhi/rules"
+)
+
+// ChangedValue is one value of a form before and after a correction, as people read it.
+type ChangedValue struct {
+	Field string `json:"field"`
+	Title string `json:"title" doc:"of the field, with its row and column: 得票 · 王芳 · 票数"`
+	Was   string `json:"was"`
+	Now   string `json:"now"`
+}
+
+// DescribeChanges returns the values in which two forms differ. unitName returns the name of a unit.
+func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(code string) string) []ChangedValue {
+	w := valueWriter{unitName: unitName}
+	_ = json.Unmarshal(p.UI, &w) // an unreadable layout has no widgets
+	root := formField{Properties: p.schema().Properties}
+	var changes []ChangedValue
+	for _, e := range NewPatch(before, after).Edits() {
+		field, value := root, e.whole
+		var titles []string
+		for _, step := range e.Path {
+			if rows, is := value.([]any); is {
+				i, _ := strconv.Atoi(step) // Edits has numbered the row
+				field, value = field.item(), rows[i]
+				titles = append(titles, w.rowTitle(value, i))
+				continue
+			}
+			field, value = field.Properties[step], asObject(value)[step]
+			titles = append(titles, cmp.Or(field.Title, step))
+		}
+		path := schemaPath(e.Path)
+		changes = append(changes, ChangedValue{
+			Field: e.Field(), Title: strings.Join(titles, " · "), Was: w.text(field, path, e.before), Now: w.text(field, path, e.after),
+		})
+	}
+	return changes
+}
+
+// item returns the schema of the rows of a list.
+func (f formField) item() formField { return *cmp.Or(f.Items, &formField{}) }
+
+// valueWriter formats the values of a form.
+type valueWriter struct {
+	Widgets  map[string]string // by schemaPath
+	unitName func(code string) string
+}
+
+// rowTitle names the row with the index i by its name, unit or number.
+func (w valueWriter) rowTitle(row any, i int) string {
+	name, _ := asObject(row)["name"].(string)
+	if unit, has := asObject(row)[UnitColumn].(string); has && name == "" {
+		name = w.unitName(unit)
+	}
+	return cmp.Or(name, fmt.Sprintf("第 %d 项", i+1))
+}
+
+// text formats a value whose schema is f, at a schemaPath.
+func (w valueWriter) text(f formField, path string, value any) string {
+	for _, choice := range f.OneOf {
+		if fmt.Sprint(choice.Const) == fmt.Sprint(value) {
+			return fmt.Sprint(choice.Title)
+		}
+	}
+	switch v := value.(type) {
+	case bool:
+		if v {
+			return "是"
+		}
+		return "否"
+	case json.Number:
+		n, _ := v.Int64() // forms have only integers
+		if w.Widgets[path] == "money" {
+			return rules.Yuan(n) + " 元"
+		}
+		return NumberText(n, f.Places, "")
+	case string:
+		if day, err := calendar.ParseDate(v); err == nil && f.Format == "date" {
+			return WithoutWeekdays(day.Long())
+		}
+		if strings.HasPrefix(w.Widgets[path], "unit") {
+			return w.unitName(v)
+		}
+		return cmp.Or(v, notFilled)
+	case []any:
+		return cmp.Or(strings.Join(Map(v, func(row any) string { return w.text(f.item(), path, row) }), "、"), notFilled)
+	case map[string]any:
+		var parts []string
+		for _, name := range slices.Sorted(maps.Keys(v)) {
+			if column := f.Properties[name]; pruneEmpty(v[name]) != nil {
+				parts = append(parts, cmp.Or(column.Title, name)+"："+w.text(column, path+"."+name, v[name]))
+			}
+		}
+		return "（" + strings.Join(parts, "，") + "）"
+	}
+	return notFilled
+}
+
+const notFilled = "（没有填）"
+
+// CorrectionNotice returns the notice that corrects the notice n, for the same readers. The recorder adds its ListDifferences.
+func CorrectionNotice(n Posted) Posted {
+	day := WithoutWeekdays(calendar.DateOf(n.From).Long())
+	return Posted{
+		What: NoticeOfCorrection, Corrects: n.Notice, Title: "更正公告：" + n.Title, Text: day + "发布的《" + n.Title + "》有误，现更正如下。",
+		Signed: n.Signed, Local: n.Local, District: n.District,
+	}
+}
+
+// ListDifferences returns the sentences in which a notice's text before differs from the text after, as 原为 and 现为.
+func ListDifferences(before, after string) (body blocks.Body) {
+	was, is := splitSentences(before), splitSentences(after)
+	if len(was) != len(is) {
+		was, is = []string{joinMissing(was, is)}, []string{joinMissing(is, was)}
+	}
+	for i := range was {
+		if was[i] != is[i] {
+			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（没有这一项）")), blocks.Pair("现为", cmp.Or(is[i], "（删去）")))
+		}
+	}
+	return blocks.Join(body, blocks.Text("其余内容不变。"))
+}
+
+// splitSentences splits a text at line breaks and full stops.
+func splitSentences(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '。' })
+}
+
+// joinMissing joins the sentences of some that others lack.
+func joinMissing(some, others []string) string {
+	others = slices.Clone(others)
+	var missing []string
+	for _, sentence := range some {
+		if i := slices.Index(others, sentence); i >= 0 {
+			others = slices.Delete(others, i, i+1)
+		} else {
+			missing = append(missing, sentence)
+		}
+	}
+	return strings.Join(missing, "；")
+}

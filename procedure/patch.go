@@ -1,0 +1,177 @@
+package procedure
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+)
+
+// Patch is the difference between two JSON objects, such as a form before and after a correction. Absent, false, zero and empty
+// values count as equal.
+type Patch struct{ before, after any }
+
+// NewPatch returns the patch that turns before into after.
+func NewPatch(before, after json.RawMessage) Patch {
+	return Patch{decodeTree(before), decodeTree(after)}
+}
+
+func decodeTree(raw json.RawMessage) (tree any) {
+	d := json.NewDecoder(bytes.NewReader(raw))
+	d.UseNumber()
+	_ = d.Decode(&tree) // it is stored JSON, or absent
+	return tree
+}
+
+func encodeTree(tree any) json.RawMessage {
+	raw, _ := json.Marshal(tree) // it was read as JSON
+	return raw
+}
+
+func isSameTree(a, b any) bool { return reflect.DeepEqual(pruneEmpty(a), pruneEmpty(b)) }
+
+// IsSameJSON reports whether two JSON values are equal, if absent, false, zero and empty values count as equal.
+func IsSameJSON(a, b json.RawMessage) bool { return isSameTree(decodeTree(a), decodeTree(b)) }
+
+// Members returns the names of the top-level members that differ, sorted.
+func (p Patch) Members() []string { return changedMembers(asObject(p.before), asObject(p.after)) }
+
+func asObject(tree any) map[string]any {
+	object, _ := tree.(map[string]any)
+	return object
+}
+
+//workflowcheck:ignore the names are sorted
+func changedMembers(before, after map[string]any) []string {
+	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return isSameTree(before[name], after[name]) })
+}
+
+// Merge applies the patch to another version of the object. A value that is not the one which the patch replaces stays as it is.
+func (p Patch) Merge(version json.RawMessage) json.RawMessage {
+	return encodeTree(mergeTrees(decodeTree(version), p.before, p.after, false))
+}
+
+// Overwrite applies the patch to another version of the object, whatever values that has.
+func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
+	return encodeTree(mergeTrees(decodeTree(version), p.before, p.after, true))
+}
+
+// mergeTrees is a three-way merge. force decides a conflict for after, and otherwise for version. It changes none of its arguments.
+func mergeTrees(version, before, after any, force bool) any {
+	switch {
+	case isSameTree(before, after):
+		return version
+	case isSameTree(version, before):
+		return after
+	case asObject(version) != nil && asObject(after) != nil:
+		return mergeObjects(asObject(version), asObject(before), asObject(after), force)
+	case force:
+		return after
+	}
+	rows, _ := version.([]any)
+	was, _ := before.([]any)
+	is, _ := after.([]any)
+	if len(rows) == 0 || len(was) != len(is) {
+		return version
+	}
+	merged := slices.Clone(rows)
+	for i := range was {
+		if at := findRow(rows, was, i); at >= 0 && !isSameTree(was[i], is[i]) {
+			merged[at] = mergeTrees(rows[at], was[i], is[i], false)
+		}
+	}
+	return merged
+}
+
+func mergeObjects(version, before, after map[string]any, force bool) map[string]any {
+	merged := maps.Clone(version)
+	for _, name := range changedMembers(before, after) {
+		merged[name] = mergeTrees(version[name], before[name], after[name], force)
+		if merged[name] == nil {
+			delete(merged, name)
+		}
+	}
+	return merged
+}
+
+// rowKeys are the members that tell the rows of a list apart.
+var rowKeys = []string{"name", UnitColumn, PeriodColumn}
+
+// findRow returns the index in rows of the row that is others[i] in another version of the list, or -1.
+func findRow(rows, others []any, i int) int {
+	wanted := asObject(others[i])
+	hasKey := slices.ContainsFunc(rowKeys, func(key string) bool { return wanted[key] != nil })
+	isSame := func(row any) bool {
+		if !hasKey {
+			return isSameTree(row, others[i])
+		}
+		return !slices.ContainsFunc(rowKeys, func(key string) bool { return !isSameTree(asObject(row)[key], wanted[key]) })
+	}
+	if i < len(rows) && (isSame(rows[i]) || wanted != nil && !hasKey && len(rows) == len(others)) {
+		return i
+	}
+	return slices.IndexFunc(rows, isSame)
+}
+
+// Edit is one changed value of a Patch. A list that gains or loses rows is one value.
+type Edit struct {
+	Path          []string // names of members, and numbers of rows from 0
+	before, after any
+	whole         any // the object before the patch
+}
+
+// Field returns the name of the top-level member that holds the value.
+func (e Edit) Field() string { return e.Path[0] }
+
+// Edits returns the changed values.
+func (p Patch) Edits() []Edit {
+	var edits []Edit
+	var walk func(path []string, before, after any)
+	walk = func(path []string, before, after any) {
+		was, _ := before.([]any)
+		is, _ := after.([]any)
+		switch {
+		case isSameTree(before, after):
+		case asObject(before) != nil || asObject(after) != nil:
+			for _, name := range changedMembers(asObject(before), asObject(after)) {
+				walk(append(slices.Clip(path), name), asObject(before)[name], asObject(after)[name])
+			}
+		case len(was) > 0 && len(was) == len(is):
+			for i := range was {
+				walk(append(slices.Clip(path), strconv.Itoa(i)), was[i], is[i])
+			}
+		default:
+			edits = append(edits, Edit{Path: path, before: before, after: after, whole: p.before})
+		}
+	}
+	walk(nil, asObject(p.before), asObject(p.after))
+	return edits
+}
+
+// AppliesTo reports whether another version of the object has the value that the edit replaces.
+func (e Edit) AppliesTo(version json.RawMessage) bool {
+	value := asObject(decodeTree(version))[e.Field()]
+	before := asObject(e.whole)[e.Field()]
+	return !isSameTree(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.after), false))
+}
+
+// withValue returns a copy of tree with value at path.
+func withValue(tree any, path []string, value any) any {
+	if len(path) == 0 {
+		return value
+	}
+	if rows, is := tree.([]any); is {
+		i, _ := strconv.Atoi(path[0]) // Edits has numbered the row
+		rows = slices.Clone(rows)
+		rows[i] = withValue(rows[i], path[1:], value)
+		return rows
+	}
+	object := map[string]any{}
+	maps.Copy(object, asObject(tree))
+	object[path[0]] = withValue(object[path[0]], path[1:], value)
+	return object
+}

@@ -1,0 +1,121 @@
+package procedure
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+)
+
+// The event log keeps every wrong value. Whatever computes a result from it reads the restated log, in which the forms and the facts
+// of notices are as they should have been. The timeline, the archive and the hashes use the log as it is stored.
+
+// CarriedForm returns the form that is in force from the event on, or nil if the event does not change it.
+func (e Event) CarriedForm() json.RawMessage {
+	var p struct{ Amends *struct{} }
+	if e.Type != TaskAnswered && e.Type != CaseCorrected || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || len(e.Fields) == 0 {
+		return nil
+	}
+	return e.Fields
+}
+
+// Restate returns the events with every correction applied to the earlier forms and notices. It does not change its argument. If
+// the first event's Fields are the filed form (WithFiledForm), that is restated too.
+func Restate(events []Event) []Event {
+	if !slices.ContainsFunc(events, func(e Event) bool { return e.Type == CaseCorrected }) {
+		return events
+	}
+	events = slices.Clone(events)
+	var forms []*Event
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Type == NoticePosted:
+			restateNotice(events[:i], *e)
+		case e.Type == CaseCorrected:
+			restateForms(forms, *e)
+			forms = append(forms, e)
+		case e.CarriedForm() != nil, e.Type == CaseStarted && len(e.Fields) > 0:
+			forms = append(forms, e)
+		}
+	}
+	return events
+}
+
+// WithFiledForm returns a case's events with the filed form, which is stored apart from them, as the Fields of the first.
+func WithFiledForm(events []Event, filed json.RawMessage) []Event {
+	events = slices.Clone(events)
+	if len(events) > 0 && events[0].Type == CaseStarted {
+		events[0].Fields = filed
+	}
+	return events
+}
+
+// FormBefore returns the form that was in force just before the event seq. events come from WithFiledForm.
+func FormBefore(events []Event, seq int64) json.RawMessage {
+	for _, e := range slices.Backward(events) {
+		if e.Seq < seq && (e.CarriedForm() != nil || e.Type == CaseStarted) {
+			return e.Fields
+		}
+	}
+	return nil
+}
+
+// restateForms applies a correction to the earlier events that carry a form, in place.
+func restateForms(forms []*Event, correction Event) {
+	var p Corrected
+	if len(forms) == 0 || json.Unmarshal(correction.Data, &p) != nil { // the store refuses such a payload
+		return
+	}
+	patch := NewPatch(forms[len(forms)-1].Fields, correction.Fields)
+	for _, e := range forms {
+		if e.Seq >= p.Since {
+			e.Fields = patch.Merge(e.Fields)
+		}
+	}
+}
+
+// restateNotice gives the notice that e corrects, if any, its corrected facts. It changes earlier in place.
+func restateNotice(earlier []Event, e Event) {
+	var p Posted
+	var r NoticeRecord
+	if json.Unmarshal(e.Data, &p) != nil || p.Corrects == "" || json.Unmarshal(e.Fields, &r) != nil {
+		return
+	}
+	for i, o := range earlier {
+		if o.Type == NoticePosted && NoticeID(o.Case, o.Seq) == p.Corrects {
+			earlier[i] = o.WithNoticeFacts(r.Facts)
+		}
+	}
+}
+
+// WithNoticeFacts returns the event of a notice with other facts. Without facts it returns e.
+func (e Event) WithNoticeFacts(facts json.RawMessage) Event {
+	if len(facts) == 0 {
+		return e
+	}
+	var r NoticeRecord
+	_ = json.Unmarshal(e.Fields, &r) // a notice of an earlier release has no record
+	r.Facts = facts
+	e.Fields = encodeTree(r)
+	return e
+}
+
+// Past is a case as it stood before one of its events, or as it would have stood without a mistake. A correction checks the earlier
+// answers against it. Without events it is the time before the filing, and the case is in no list.
+type Past struct {
+	Case   string
+	Events []Event
+	Form   json.RawMessage
+}
+
+type pastKey struct{}
+
+// Context returns a context in which the store answers reads of the case's events and form from p.
+func (p Past) Context(ctx context.Context) context.Context {
+	return context.WithValue(ctx, pastKey{}, p)
+}
+
+// PastOf returns the past that Past.Context has selected for a case, if any.
+func PastOf(ctx context.Context, number string) (Past, bool) {
+	p, ok := ctx.Value(pastKey{}).(Past)
+	return p, ok && p.Case == number
+}

@@ -1,0 +1,109 @@
+package store
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/store/db"
+)
+
+// How a correction (更正) is recorded, and how it changes what people see.
+
+// commandOf returns the stored command that caused an event, with its private fields encrypted.
+func commandOf(tx *gorm.DB, e procedure.Event) (record.Command, error) {
+	row, err := findCommand(tx, e.Command)
+	if err != nil {
+		return record.Command{}, fmt.Errorf("read the command of event %d of %s: %w", e.Seq, e.Case, err)
+	}
+	return row.command()
+}
+
+// completeCorrection copies the corrected form and title from the command that made the correction take effect into its event.
+func completeCorrection(tx *gorm.DB, e *procedure.Event) error {
+	var p procedure.Corrected
+	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
+		return nil
+	}
+	c, err := commandOf(tx, *e)
+	if err != nil {
+		return err
+	}
+	p.Amends.Title = c.Amended.Title
+	e.Fields, e.Files = c.Fields, record.AppendAttachmentIDs(e.Files, c.Papers)
+	e.Data, err = json.Marshal(p)
+	return err
+}
+
+// completeCorrectionNotice copies the text of the correction notice n, which may name people, from its command into its event.
+func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, n procedure.Posted) error {
+	c, err := commandOf(tx, *e)
+	if err != nil {
+		return err
+	}
+	text := c.NoticeTexts[n.Corrects]
+	e.Note = text.Body.String()
+	text.Body = blocks.Join(n.Blocks(), text.Body)
+	e.Fields, err = json.Marshal(text)
+	return err
+}
+
+// formOfEntry returns the decrypted form from which a register entry takes its values: the current one or, if it replaces an earlier
+// entry, the restated form of that time. before holds the events that precede the entry in the same append.
+func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event) ([]byte, error) {
+	if p.Replaces == 0 {
+		return s.formBefore(tx, number, before)
+	}
+	filing, found, err := findFiling(tx, number)
+	if !found {
+		return nil, err
+	}
+	events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected)
+	if err != nil {
+		return nil, err
+	}
+	events = procedure.WithFiledForm(events, json.RawMessage(filing.Form))
+	if err := s.decryptEvents(tx, events); err != nil {
+		return nil, err
+	}
+	return procedure.FormBefore(procedure.Restate(events), p.Replaces), nil
+}
+
+func foldCorrectionProposed(f *fold, e procedure.Event, p procedure.Proposal) error {
+	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds}
+	return nil
+}
+
+func foldCorrectionDropped(f *fold, _ procedure.Event, _ procedure.Abandoned) error {
+	f.c.Correction = nil
+	return nil
+}
+
+func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error {
+	if len(e.Fields) == 0 {
+		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
+	}
+	f.c.Correction = nil
+	return f.applyNewForm(e, p.Amends)
+}
+
+// markCorrected notes in the notice that n corrects, if any, that n does.
+func (f *fold) markCorrected(e procedure.Event, n procedure.Posted) error {
+	if n.Corrects == "" {
+		return nil
+	}
+	wrong, err := f.notices.edit(n.Corrects)
+	if err != nil {
+		return err
+	}
+	if wrong == nil {
+		return errUnknownReference(e, "公告", n.Corrects)
+	}
+	wrong.CorrectedBy = append(slices.Clip(wrong.CorrectedBy), n.Notice)
+	return nil
+}

@@ -1,0 +1,224 @@
+package workflows
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/procedure"
+)
+
+// A correction that changes the path makes the case go back: the open section of the workflow is left and run again on the
+// corrected facts. The new pass takes over what the earlier one has done. A stage returns its standing answer without a task, and the
+// notices, copies, clocks and waits that follow a standing answer are not repeated. Only what is new or has lapsed is done.
+
+// section is a part of a workflow that can be run again. It adds nothing to the history until the case goes back.
+type section struct {
+	lane      *lane
+	path      []step // what this pass has done, without the steps of loops that it has repeated
+	earlier   []step // the steps of the earlier pass that this one has not taken over
+	unwinding bool   // the pass is being left, so every verb on its lanes returns at once
+}
+
+// step is a round or an effect on the path of a section.
+type step struct {
+	key   string
+	lane  *lane
+	round *round    // of a stage
+	clock *clock    // that the step has started
+	ended time.Time // of an effect
+}
+
+// Repeatable runs part as a section, to which a correction can go back. part must not close the case, and must set anew every
+// variable that it changes. Its activities with side effects are repeated unless they are wrapped in once. The procedure lists its
+// stages in procedure.CorrectionRules.Sections. Within another section it only calls part.
+func (c Case) Repeatable(part func()) {
+	if c.section != nil {
+		part()
+		return
+	}
+	s := &section{lane: c.lane}
+	began := c.now(c.ctx)
+	c.section, c.lane.section = s, s
+	for {
+		part()
+		if c.isHeld() { // a section that has ended could not take the correction
+			c.waitUntil(nil, "更正", func() bool { return !c.isHeld() })
+		}
+		if !s.unwinding || c.caseState.isOver() {
+			break
+		}
+		s.unwinding = false
+		c.abandonRounds()
+		c.lane.past = began
+	}
+	c.section, c.lane.section, c.lane.past = nil, nil, time.Time{}
+}
+
+// isUnwinding reports whether the lane's section is being left.
+func (c Case) isUnwinding() bool { return c.lane.section != nil && c.lane.section.unwinding }
+
+// abandonRounds closes the rounds that were open on the lane and its descendants when the section was left.
+func (c Case) abandonRounds() {
+	var rounds []*round
+	for _, t := range c.openTasksOn(c.lane) {
+		c.dropTask(c.ctx, t, procedure.DropUnneeded, "内容已更正，按更正后的内容重新安排")
+		if !slices.Contains(rounds, t.round) {
+			rounds = append(rounds, t.round)
+		}
+	}
+	for _, r := range rounds {
+		if r.stage.Clock == "" {
+			c.Stop(r.clock)
+		}
+		c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: r.stage.Name, Title: r.stage.Title, Round: r.n})
+	}
+}
+
+// leave ends the current pass, so that the section runs again without the answers and notices that rework names.
+func (s *section) leave(rework procedure.Rework) {
+	hasLapsed := func(t step) bool {
+		if t.round != nil {
+			return slices.Contains(rework.Stages, t.round.stage.Name)
+		}
+		return slices.ContainsFunc(rework.Notices, func(what string) bool { return t.key == noticeKey(what) })
+	}
+	s.earlier = slices.DeleteFunc(slices.Concat(s.path, s.untouchedSteps()), hasLapsed)
+	s.path = nil
+	s.unwinding = true
+}
+
+// stopUnreachedClocks waits until the new pass of s waits, and stops the clocks of the earlier pass that it has not taken over. It
+// must run on a detached lane.
+func (c Case) stopUnreachedClocks(s *section) {
+	c.waitUntil(nil, "更正", c.areOtherLanesIdle)
+	for _, t := range s.earlier {
+		c.Stop(t.clock)
+	}
+}
+
+// untouchedSteps returns the steps of the earlier pass that lie ahead of this one. They still stand if the case goes back again.
+func (s *section) untouchedSteps() []step {
+	return slices.DeleteFunc(slices.Clone(s.earlier), func(t step) bool {
+		return t.clock != nil || slices.ContainsFunc(s.path, func(o step) bool { return o.key == t.key })
+	})
+}
+
+// lapseAnswers forgets the answers that lie ahead, because the form on which they were given has been rewritten. s may be nil.
+func (s *section) lapseAnswers() {
+	if s != nil {
+		s.earlier = slices.DeleteFunc(s.earlier, func(t step) bool { return t.round != nil })
+	}
+}
+
+// takeEarlier removes and returns the step with a key from the earlier pass. s may be nil.
+func (s *section) takeEarlier(key string) (step, bool) {
+	if s == nil {
+		return step{}, false
+	}
+	i := slices.IndexFunc(s.earlier, func(t step) bool { return t.key == key })
+	if i < 0 {
+		return step{}, false
+	}
+	found := s.earlier[i]
+	s.earlier = slices.Delete(s.earlier, i, i+1)
+	return found, true
+}
+
+// noteStep adds a step to the path of the lane's section, if there is one. A round that is on the path already means a loop: it and
+// the later steps are removed, except those of lanes that run in parallel to this one.
+func (c Case) noteStep(t step) {
+	s := c.lane.section
+	if s == nil || c.isOver() {
+		return
+	}
+	if i := slices.IndexFunc(s.path, func(o step) bool { return o.key == t.key }); i >= 0 && t.round != nil {
+		isRepeated := func(o step) bool { return o.clock == nil && (o.lane.ended || c.lane.isSelfOrDescendantOf(o.lane)) }
+		s.path = slices.Concat(s.path[:i], slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
+	}
+	t.lane = c.lane
+	s.path = append(s.path, t)
+}
+
+// isCatchingUp reports whether the lane is taking over steps of an earlier pass. Its time is then that of the last such step.
+func (c Case) isCatchingUp() bool { return !c.lane.past.IsZero() }
+
+// stopCatchingUp returns the lane to the present, so that its effects take place again until the next standing answer.
+func (c Case) stopCatchingUp() { c.lane.past = time.Time{} }
+
+// takeOver returns the effect with a key that an earlier pass has had, if the lane is catching up, and puts it on the path.
+func (c Case) takeOver(key string) (step, bool) {
+	if !c.isCatchingUp() {
+		return step{}, false
+	}
+	done, found := c.lane.section.takeEarlier(key)
+	if found {
+		c.lane.past = laterOf(c.lane.past, done.ended)
+		c.noteStep(done)
+	}
+	return done, found
+}
+
+// once has an effect, unless the case is over or the lane takes it over from an earlier pass. key names the effect in its section.
+func (c Case) once(key string, effect func()) {
+	if c.isOver() {
+		return
+	}
+	if _, done := c.takeOver(key); !done {
+		effect()
+		c.noteStep(step{key: key, ended: c.now(c.ctx)})
+	}
+}
+
+func noticeKey(what string) string { return "notice " + what }
+
+// roundKey returns the key of a stage's round on the path of a section.
+func roundKey(stage procedure.Stage, a askOptions) string {
+	series := ""
+	if a.series != nil {
+		series = *a.series
+	}
+	return "stage " + stage.Name + "/" + a.target + "/" + series + "/" + a.set.Period
+}
+
+// takeOverRound returns the earlier pass's round of a stage if its answer stands. Otherwise it returns nil, and sets in a the
+// answers of single holders that stand, so that only the others are asked.
+func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *round {
+	earlier, found := c.lane.section.takeEarlier(roundKey(stage, *a))
+	r := earlier.round
+	if !found || r.undone != nil || r.off || r.replaced {
+		return nil
+	}
+	isOffered := func(answer procedure.Answer) bool {
+		_, offered := stage.Option(answer)
+		return offered || answer == procedure.Silent || answer == procedure.NoAnswer
+	}
+	if !r.ended.IsZero() && isOffered(r.answer) && c.hasSameHolders(r, stage, *a) {
+		c.lane.past = r.ended
+		c.noteStep(earlier)
+		return r
+	}
+	for _, t := range r.tasks {
+		if (t.state == taskDone || t.state == taskSilent) && isOffered(t.answer) {
+			a.keptAnswers = append(a.keptAnswers, t)
+		}
+	}
+	return nil
+}
+
+// hasSameHolders reports whether a stage, if it opened now, would ask exactly the holders of the round r.
+func (c Case) hasSameHolders(r *round, stage procedure.Stage, a askOptions) bool {
+	req := activities.PlanRequest{Seat: stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, System: stage.System, People: true}
+	p, ok := c.resolvePlan(req, stage.Title+"：核对办理人")
+	asked := 0
+	for _, t := range r.tasks {
+		if t.added != "" || t.seat.IsMissing() {
+			continue
+		}
+		if !slices.ContainsFunc(p.Holders, t.seat.IsSame) {
+			return false
+		}
+		asked++
+	}
+	return ok && asked == len(p.Holders)
+}

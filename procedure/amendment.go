@@ -19,6 +19,8 @@ type Amendment struct {
 	Deciders map[int64]Seat
 	// ByAgent lets a PurchaseAgent open the amendment too, while the agent holds a task of a stage in During.
 	ByAgent bool
+	// Replaced: a correction (更正) does the same. The console does not offer the amendment, and the API still takes it.
+	Replaced bool
 }
 
 // AmendmentOptions returns an amendment's two answers: make the change with a reason (its button says label), or abandon it.

@@ -208,6 +208,9 @@ type Option struct {
 	Pays bool `json:"pays,omitempty"`
 	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
 	Opens *Prefill `json:"opens,omitempty"`
+	// Replaced: a correction (更正) does the same. The console does not offer the answer, and the API still takes it. It is not
+	// stored with a task: read it from the declared stage.
+	Replaced bool `json:"-"`
 }
 
 // IsCallBack reports whether the answer is the resident's rating of the result in a follow-up call (回访).

@@ -93,7 +93,7 @@ func (m Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
 		o := m.answerAction(t, option)
-		if o.Allowed && !main && option.Effect == procedure.Forward && !option.Danger {
+		if o.Allowed && !o.Replaced && !main && option.Effect == procedure.Forward && !option.Danger {
 			o.Main, main = true, true
 		}
 		actions = append(actions, o)
@@ -125,11 +125,12 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
 	stage, _ := m.proc.Stage(t.Stage)
-	if declared, _ := stage.Option(option.Answer); declared.SkipsForm { // the task may have opened before its stage had fields
+	declared, _ := stage.Option(option.Answer)
+	if declared.SkipsForm { // the task may have opened before its stage had fields
 		option.SkipsForm = true
 	}
 	o := Action{ActionView: ActionView{
-		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
+		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger, Replaced: declared.Replaced,
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsCorrection(t, option),
 			Form: m.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.describeNextStep(option, t),
 	}}

@@ -63,7 +63,7 @@ func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 // amendmentActions returns an action for each amendment of the procedure, refused unless the user holds the deciding post.
 func (m Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
-		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
+		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title, Replaced: stage.Amends.Replaced,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
 		seat, snapshot := stage.Decider(m.amendState.figures), *m.snapshot
 		snapshot.Units = m.amendState.decidingUnits(seat)

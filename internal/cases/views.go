@@ -111,6 +111,8 @@ type ActionView struct {
 	Many bool `json:"many,omitempty"`
 	// Irrelevant means that the action is never possible in this case for the session's posts.
 	Irrelevant bool `json:"irrelevant,omitempty"`
+	// Replaced means that a correction (更正) does the same.
+	Replaced bool `json:"replaced,omitempty" doc:"a correction does the same: the console does not offer it, the API still takes it"`
 }
 
 // Needs describes the input that an action requires.

@@ -106,9 +106,7 @@ func (w *World) Observe() {
 		}
 		w.coverage.note(c)
 		c.checkCommon()
-		if c.driver.Check != nil {
-			c.driver.Check()
-		}
+		c.runAudit()
 	}
 }
 
@@ -123,6 +121,7 @@ func (c *Case) refresh() (grown bool) {
 		c.Events = append(c.Events, events...)
 		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
 	}
+	c.W.hasCorrections = c.W.hasCorrections || slices.ContainsFunc(c.Events[known:], isCorrection)
 	// Reminders are most of the events, and change nothing that a driver reads.
 	if slices.ContainsFunc(c.Events[known:], func(e cases.EventView) bool { return e.Type != procedure.TaskReminded }) {
 		c.CaseDetail = cases.CaseDetail{}

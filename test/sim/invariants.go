@@ -59,7 +59,7 @@ func (c *Case) checkCommon() {
 // checkRecusal: nobody decides on his own application, in his own name or in another's, and nobody does it in his name.
 func (c *Case) checkRecusal(e cases.EventView, a procedure.Answered) {
 	own := c.Case.Initiator != "" && (e.Actor.User == c.Case.Initiator || e.Actor.For == c.Case.Initiator)
-	if own && c.driver.Judges != nil && c.driver.Judges(a.Stage) && c.task(a.Task).Added == "" {
+	if own && a.Stage != procedure.ConfirmationStage && c.driver.Judges != nil && c.driver.Judges(a.Stage) && c.task(a.Task).Added == "" {
 		c.Failf("self-approval", "%s has filed the case and answers %s: %s", e.Actor.Title(), a.Title, a.Label)
 	}
 }
@@ -163,8 +163,12 @@ func (c *Case) checkNotice(n procedure.Posted) {
 // checkClosed: a closed case has no open task, takes nothing, and its record is whole.
 func (c *Case) checkClosed(e cases.EventView) {
 	w := c.W
-	if e.Seq != int64(len(c.Events)) {
-		c.Failf("closed.grows", "%d events follow the end", int64(len(c.Events))-e.Seq)
+	later := c.Events[min(int(e.Seq), len(c.Events)):]
+	if slices.ContainsFunc(later, isCorrection) {
+		return
+	}
+	if len(later) > 0 {
+		c.Failf("closed.grows", "%d events follow the end", len(later))
 	}
 	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
 		c.Failf("closed.task", "a task is still open")

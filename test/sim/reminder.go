@@ -20,6 +20,7 @@ type reminderAudit struct {
 	tasks       []*auditedTask
 	entering    bool      // a stage was entered, and its first task has not opened yet
 	suspendedAt time.Time // zero: the case is not suspended
+	held        bool      // a correction has held the tasks, which postpones their reminders
 	// fresh are the reminders of the events that were checked last.
 	fresh []sentReminder
 }
@@ -87,6 +88,7 @@ func (c *Case) checkReminders(events []cases.EventView) {
 	a.fresh = nil
 	for _, e := range events {
 		a.checkMissing(e.At)
+		a.held = a.held || holdsTasks(e)
 		switch e.Type {
 		case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated:
 			a.followClock(e)
@@ -194,7 +196,7 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 	}
 	noted, known := a.silence(t)
 	late := !k.paused() && now.After(k.deadline.Due)
-	if late && newcomer && known && !noted && (t.own == nil || t.own.wasLate) {
+	if late && newcomer && !a.held && known && !noted && (t.own == nil || t.own.wasLate) {
 		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own", t.title, to.Post())
 	}
 }

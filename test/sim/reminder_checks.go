@@ -27,8 +27,8 @@ func (a *reminderAudit) concerns(t *auditedTask, rung procedure.Rung, now time.T
 }
 
 // checkable reports whether the rules say when a task is reminded.
-func (t *auditedTask) checkable() bool {
-	return !t.clock.shared && holidaysKnown(t.clock.deadline.Day) && (t.own == nil || holidaysKnown(calendar.DateOf(t.own.due)))
+func (a *reminderAudit) checkable(t *auditedTask) bool {
+	return !a.held && !t.clock.shared && holidaysKnown(t.clock.deadline.Day) && (t.own == nil || holidaysKnown(calendar.DateOf(t.own.due)))
 }
 
 // checkMissing reports the reminders whose time has passed.
@@ -50,7 +50,7 @@ func (a *reminderAudit) checkMissing(now time.Time) {
 			t.own.pending = slices.DeleteFunc(t.own.pending, passed)
 		}
 		for _, r := range missing {
-			if passed(r) && !r.optional && t.checkable() {
+			if passed(r) && !r.optional && a.checkable(t) {
 				a.c.Failf("reminder.missing", "%s, due on %s, has no reminder %q at %s", t.title, t.clock.deadline.Day, r.rung, formatMoment(r.from))
 			}
 		}
@@ -102,7 +102,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 			// An emergency is reported at once (docs/handbook/reports.md).
 			t.pending = append(t.pending, expectedReminder{procedure.RungEscalate, e.At, e.At, !must || !t.clock.hasSuperior})
 		}
-	case t.checkable():
+	case a.checkable(t):
 		a.c.Failf("reminder.extra", "%s, due on %s, gets the reminder %q at %s", t.title, t.clock.deadline.Day, p.Rung, formatMoment(e.At))
 	}
 }

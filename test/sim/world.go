@@ -47,6 +47,8 @@ type World struct {
 	coverage   Coverage
 	observing  bool
 	racing     bool // a request is made in the middle of another one
+	// hasCorrections: a correction has been proposed or made in one of its cases.
+	hasCorrections bool
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
 	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.

@@ -18,8 +18,8 @@ import (
 type CorrectionsView struct {
 	Fields  []CorrectableField `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
 	WhyNot  string             `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
-	Pending *CorrectionRecord    `json:"pending,omitempty"`
-	Made    []CorrectionRecord   `json:"made" doc:"oldest first"`
+	Pending *CorrectionRecord  `json:"pending,omitempty"`
+	Made    []CorrectionRecord `json:"made" doc:"oldest first"`
 }
 
 // CorrectableField says who has entered a field, and whether the session may correct it.

@@ -147,6 +147,7 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
 			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: e.Actor.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,
+			Correction: e.Type == procedure.CaseCorrected,
 		})
 	}
 	return nil

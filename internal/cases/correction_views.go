@@ -133,6 +133,7 @@ func (p casePast) correctableFields(hidden []string) []CorrectableField {
 			no = final
 		} else if owners := p.ownersOf(e); no != nil && len(owners) > 0 {
 			f.Owner = &owners[0]
+			f.Owner.RoleName = f.Owner.PostTitle()
 		}
 		if f.Allowed = no == nil; !f.Allowed {
 			f.WhyNot = no.Message

@@ -30,6 +30,8 @@ type FormVersion struct {
 	At       time.Time       `json:"at"`
 	By       string          `json:"by,omitempty"`  // who corrected it
 	Seq      int64           `json:"seq,omitempty"` // the event that carries it
+	// Correction means that a correction (更正) brought it, and no answer.
+	Correction bool `json:"correction,omitempty" doc:"a correction brought it, and no answer"`
 	// Stage and Command are those of the answer that brought it.
 	Stage   string `json:"-"`
 	Command string `json:"-"`

@@ -1,18 +1,19 @@
 import type { Filing } from "../api/types";
 import { longMoment } from "../lib/dates";
-import { changesOf } from "../lib/form";
+import { type Change, changesOf } from "../lib/form";
+import { firstRecentVersion, isCorrected } from "../lib/versions";
 import "./corrections.css";
 import { useUnitName } from "./useUnitName";
 
 interface Props {
   filing: Filing;
-  /** Only what was corrected last. */
+  /** Only the last answer that changed the form, and the corrections since. */
   last?: boolean;
   /** Of a closed case: units are named as they were then. */
   closedAt?: string;
 }
 
-/** Shows the old and new values of the fields that were changed after an application was returned. */
+/** Shows the old and new values of the fields that answers and corrections have changed. */
 export function Corrections({ filing, last, closedAt }: Props) {
   const unitName = useUnitName(closedAt);
   const versions = filing.versions ?? [];
@@ -22,12 +23,12 @@ export function Corrections({ filing, last, closedAt }: Props) {
   }));
   return (
     <>
-      {(last ? corrected.slice(-1) : corrected)
+      {(last ? corrected.slice(firstRecentVersion(filing) - 1) : corrected)
         .filter((v) => v.changes.length > 0)
         .map((v) => (
           <section key={v.version} className="corrections" aria-label={`申请表第 ${v.version} 版`}>
             <h3>
-              {v.changes.some((c) => c.before) ? `更改了 ${v.changes.length} 处` : `填写了 ${v.changes.length} 项`}{" "}
+              {headingOf(v.changes, v.correction)}{" "}
               <span className="muted">
                 第 {v.version} 版 · {v.by} · {longMoment(v.at)}
               </span>
@@ -47,4 +48,16 @@ export function Corrections({ filing, last, closedAt }: Props) {
         ))}
     </>
   );
+}
+
+function headingOf(changes: Change[], isCorrection?: boolean): string {
+  if (isCorrection) {
+    return `更正了 ${changes.length} 处`;
+  }
+  return changes.some((c) => c.before) ? `更改了 ${changes.length} 处` : `填写了 ${changes.length} 项`;
+}
+
+/** Marks a value that a correction has changed. */
+export function CorrectedTag({ filing, field }: { filing: Filing; field: string }) {
+  return isCorrected(filing, field) ? <span className="tag tag-yellow corrected-tag">已更正</span> : null;
 }

@@ -163,7 +163,7 @@ export function valueText(
 }
 
 /** Whether a table has one row for each unit or period (procedure.TablePrefix). */
-const isSetTable = (field: string) => field.startsWith("Sets_");
+export const isSetTable = (field: string) => field.startsWith("Sets_");
 
 /** The sums of the money columns of a table, by column; of units and periods also those of the numbers. */
 export function totalsOf(
@@ -207,7 +207,7 @@ export function linesOf(
 }
 
 /** A field whose value differs between two wordings of a form, as a person reads both. */
-interface Change {
+export interface Change {
   field: string;
   title: string;
   before: string;
@@ -337,4 +337,24 @@ export function formToSend(form: Record<string, unknown>, hints: FormHints): Rec
 
 export function isEmpty(v: unknown): boolean {
   return v === undefined || v === null || v === "" || (Array.isArray(v) && v.length === 0);
+}
+
+/** Whether two values of a form are equal. As on the server, absent, false, zero and empty values count as equal, at any depth. */
+export function isSameValue(a: unknown, b: unknown): boolean {
+  return JSON.stringify(withoutEmpty(a)) === JSON.stringify(withoutEmpty(b));
+}
+
+/** Returns a value without its empty members, and with the others in the order of their names; undefined if nothing is left. */
+function withoutEmpty(value: unknown): unknown {
+  if (Array.isArray(value)) {
+    return value.length > 0 ? value.map(withoutEmpty) : undefined;
+  }
+  if (typeof value !== "object" || value === null) {
+    return value || undefined;
+  }
+  const members = Object.entries(value)
+    .map(([name, member]) => [name, withoutEmpty(member)] as const)
+    .filter(([, member]) => member !== undefined)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  return members.length > 0 ? Object.fromEntries(members) : undefined;
 }

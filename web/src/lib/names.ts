@@ -21,6 +21,11 @@ export function holderTitle(h: HolderLike): string {
   return h.user_name ? withRemark(h.user_name, h.unit_name) : h.unit_name;
 }
 
+/** Names a person, or else a post with its unit. */
+export function postTitle(h: HolderLike & { role_name?: string }): string {
+  return h.user_name || !h.role_name ? holderTitle(h) : `${h.unit_name}的${h.role_name}`;
+}
+
 /** Formats an actor with the person represented, the custom post and the assistant: «李某 代 王某», «李某（副主任，赵某 代拟）». */
 export function actorTitle(a: { name: string; for_name?: string; post?: string; preparer_name?: string }): string {
   if (a.name.startsWith("系统·")) {

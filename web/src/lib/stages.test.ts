@@ -52,3 +52,10 @@ describe("stage bar", () => {
     expect(bar.map((s) => s.state)).toEqual(["done", "skipped", "now"]);
   });
 });
+
+it("leaves the confirmation of a correction out of the stage bar", () => {
+  const rounds = [round("formal-review", "受理", 1)];
+  expect(segmentsOf(defs, [...rounds, round("Correction", "", 1)], "受理", "")).toEqual(
+    segmentsOf(defs, rounds, "受理", ""),
+  );
+});

@@ -1,5 +1,8 @@
 import type { Task } from "../api/types";
 
+/** The stage in which a correction is confirmed (procedure.ConfirmationStage). It is on no procedure's path. */
+export const confirmationStage = "Correction";
+
 interface StageDef {
   name: string;
   title: string;
@@ -48,11 +51,12 @@ export function stagesOfEachUnit(tasks: Task[]): Set<string> {
  */
 export function segmentsOf(
   defs: StageDef[],
-  rounds: StageRound[],
+  entered: StageRound[],
   current: string,
   end: "" | "carried" | "cut",
   tasks: Task[] = [],
 ): Segment[] {
+  const rounds = entered.filter((r) => r.stage !== confirmationStage);
   const titles = [...new Set(defs.map((d) => d.segment))];
   for (const r of rounds) {
     if (!titles.includes(r.segment)) {

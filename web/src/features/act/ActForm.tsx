@@ -6,11 +6,14 @@ import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/typ
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
+import { CorrectLink } from "../../components/CorrectLink";
 import { Corrections } from "../../components/Corrections";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { type ActInput, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
+import { confirmationStage } from "../../lib/stages";
+import { PendingCorrection } from "../correct/PendingCorrection";
 import { CaseObjections } from "./CaseObjections";
 import { ListPreview } from "../lists/ListPreview";
 import { SimilarCases } from "../lists/SimilarCases";
@@ -170,8 +173,11 @@ export function ActForm({
   const mended = held.length > 0 && refused.length === 0;
   const isAnswer = offers[0]?.action === "answer";
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
+  // Whoever confirms a correction decides on that alone, and needs nothing of what the stages of the procedure show.
+  const confirms = isAnswer && stage === confirmationStage;
+  const atStage = isAnswer && !confirms;
   const facts = isAnswer && defined;
-  const informs = facts || (isAnswer && (!corrects || decides));
+  const informs = atStage && (facts || !corrects || decides);
   const form = corrects && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
       <CorrectionForm
@@ -215,12 +221,18 @@ export function ActForm({
         <UnsentOpinion draft={ownDraft} open={openDraft} />
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
         {isAnswer && task && <TaskRequest detail={detail} task={task} />}
-        {isAnswer && <AdmissionCondition detail={detail} />}
+        {atStage && <AdmissionCondition detail={detail} />}
         {task?.values && <SetValues detail={detail} task={task} />}
-        {isAnswer && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
+        {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {facts && <ChildResults detail={detail} />}
         {facts && <CaseFacts detail={detail} editing={corrects ? stage : undefined} />}
         {!facts && (!corrects || decides) && <CaseSummary detail={detail} />}
+        {atStage && (
+          <p className="muted">
+            前面填的内容写错了，不必退回重办。
+            <CorrectLink number={detail.case.number} />
+          </p>
+        )}
         {informs && offers.length > 1 && <CaseWarnings detail={detail} />}
         {isAnswer && <AnswerWarnings detail={detail} />}
         {corrects && correction.prefilled && (
@@ -233,7 +245,7 @@ export function ActForm({
           </Suspense>
         )}
         {informs && !facts && <Corrections filing={detail.filing} last />}
-        {isAnswer && (
+        {atStage && (
           <Slot
             name="answerBrief"
             props={{ detail, stage, answer: chosen?.answer, opinion, form: corrects ? correction.sent : undefined }}
@@ -242,9 +254,10 @@ export function ActForm({
         {informs && <OtherAnswers detail={detail} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
-        {isAnswer && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
+        {atStage && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
       </div>
       <div className="act-column">
+        {isAnswer && <PendingCorrection detail={detail} />}
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (
@@ -280,7 +293,7 @@ export function ActForm({
             required={needs?.opinion ?? false}
           />
         )}
-        {isAnswer && task && !preparing && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
+        {atStage && task && !preparing && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
           <NoticePreviews
             task={task.id}
             answer={chosen.answer}

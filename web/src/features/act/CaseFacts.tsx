@@ -4,6 +4,7 @@ import { FieldValue } from "../../components/FieldValue";
 import { StateTag } from "../../components/Tags";
 import { useUnitName } from "../../components/useUnitName";
 import { changesOf, linesOf, sectionsOf } from "../../lib/form";
+import { firstRecentVersion, isCorrected } from "../../lib/versions";
 
 interface Props {
   detail: CaseDetail;
@@ -12,15 +13,15 @@ interface Props {
 }
 
 /**
- * The application and what the stages have entered, with the former value of each field that the last version changed. The server has
- * taken out what the user may not read.
+ * The application and what the stages have entered, with the former value of each field that the recent versions changed. The server
+ * has taken out what the user may not read.
  */
 export function CaseFacts({ detail, editing }: Props) {
   const { filing, case: c } = detail;
   const { schema, ui, form } = filing;
   const unitName = useUnitName();
   const edited = detail.procedure.stages.find((s) => s.name === editing)?.writes ?? [];
-  const previous = filing.versions?.at(-2)?.form ?? form;
+  const previous = filing.versions?.[firstRecentVersion(filing) - 1]?.form ?? form;
   const before = new Map(
     changesOf(schema, ui, previous, form, unitName).map((change) => [change.field, change.before]),
   );
@@ -55,7 +56,8 @@ export function CaseFacts({ detail, editing }: Props) {
                   {line.text ? <FieldValue filing={filing} line={line} unitName={unitName} /> : "未填"}
                   {before.get(line.field) && (
                     <p className="muted">
-                      <span className="tag tag-yellow">已更改</span> 原：{before.get(line.field)}
+                      <span className="tag tag-yellow">{isCorrected(filing, line.field) ? "已更正" : "已更改"}</span>{" "}
+                      原：{before.get(line.field)}
                     </p>
                   )}
                 </dd>

@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { CaseDetail } from "../../api/types";
+import { CorrectedTag } from "../../components/Corrections";
 import { useUnitName } from "../../components/useUnitName";
 import { useUnits } from "../../components/useUnits";
 import { byStreet } from "../../lib/communities";
@@ -49,7 +50,10 @@ export function CaseSummary({ detail }: { detail: CaseDetail }) {
         {lines.map((line) => (
           <div className="brief-line" key={line.field}>
             <dt>{line.title}</dt>
-            <dd className={line.long ? "clamp" : undefined}>{line.text || "未填"}</dd>
+            <dd className={line.long ? "clamp" : undefined}>
+              {line.text || "未填"}
+              <CorrectedTag filing={filing} field={line.field} />
+            </dd>
           </div>
         ))}
       </dl>

@@ -35,8 +35,9 @@ const base = {
 };
 const detailOf = (more: object) => ({ ...base, ...more }) as unknown as CaseDetail;
 
-function pane(more: object, objections?: object) {
+function pane(more: object, objections?: object, corrections?: object) {
   const client = new QueryClient();
+  client.setQueryData(keys.case(number, "corrections"), corrections);
   client.setQueryData(keys.case(number, "objections"), objections);
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
@@ -67,7 +68,7 @@ it("shows the application beside the fields of a stage, and proposes no answer",
       { ...offer, answer: "object" },
     ],
   });
-  expect(text).toMatch(/应到10正在打开申请表.*看申请表全文.*请先选择办理结果/);
+  expect(text).toMatch(/应到10.*更正正在打开申请表.*看申请表全文.*请先选择办理结果/);
 });
 
 it("tells the holder alone why the answers are blocked, with the objections", () => {
@@ -111,4 +112,23 @@ it("says what has become of a task that is not the user's", () => {
   );
   expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("现在由槐荫社区办理");
   expect(text({ id: "t2" })).toContain("没有这件待办");
+});
+
+it("shows a pending correction right above the answers of its confirmer", () => {
+  const pending = {
+    by: "贝筹",
+    at: objection.at,
+    reason: "看错了行",
+    changes: [{ title: "到会", was: "8", now: "9" }],
+  };
+  const confirming = { case: { number, correction: { titles: ["到会"] } }, tasks: [{ ...task, stage: "Correction" }] };
+  const text = pane(confirming, undefined, { pending });
+  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。办理结果/);
+  expect(text).not.toContain("撤回更正");
+});
+
+it("does not offer an answer that a correction replaces", () => {
+  const redo = { ...offer, answer: "redo", label: "重新填写" };
+  expect(pane({ actions: [offer, redo] })).toContain("重新填写");
+  expect(pane({ actions: [offer, { ...redo, replaced: true }] })).not.toContain("重新填写");
 });

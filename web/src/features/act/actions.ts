@@ -1,8 +1,8 @@
 import type { ActionOffer } from "../../api/types";
 
-/** The answers to one task belong together: they are chosen in one drawer. */
+/** The answers to one task belong together: they are chosen in one drawer. Those that 更正 replaces are left out. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
-  return actions.filter((a) => a.action === "answer" && a.task === task);
+  return actions.filter((a) => a.action === "answer" && a.task === task && !a.replaced);
 }
 
 /** Whether an answer can be given now, and comes with the fields of its stage. */

@@ -1,4 +1,4 @@
-import { PrinterOutlined } from "@ant-design/icons";
+import { EditOutlined, PrinterOutlined } from "@ant-design/icons";
 import { Alert, Button, Tabs } from "antd";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
@@ -6,6 +6,7 @@ import type { ActionOffer, CaseDetail } from "../../api/types";
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
+import { anyField } from "../../components/CorrectLink";
 import { DocumentList } from "../../components/documents/DocumentList";
 import { Loaded } from "../../components/Loaded";
 import { Sentence } from "../../components/Sentence";
@@ -17,6 +18,7 @@ import { openTaskOf } from "../../lib/tasks";
 import { ActDrawer } from "../act/ActDrawer";
 import { answersOf } from "../act/actions";
 import { useMarkRead } from "../act/useMarkRead";
+import { PendingCorrection } from "../correct/PendingCorrection";
 import { SimilarCases } from "../lists/SimilarCases";
 import { ActionPanel } from "./ActionPanel";
 import { ArchiveTab } from "./ArchiveTab";
@@ -36,6 +38,7 @@ import { Waiting } from "./Waiting";
 import "./case.css";
 
 const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
+const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 const tabs = [
   "events",
@@ -70,6 +73,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   const [acting, setActing] = useState<ActionOffer[]>();
   const tab = oneOf(search.get("tab"), tabs) ?? "events";
   const wanted = search.get("act") ?? openTaskOf(detail, search.get("amend"));
+  const correcting = search.get("correct");
   const watches = useMe().menu.includes("ops");
   const links = features.flatMap((f) => f.caseLinks?.(detail) ?? []);
 
@@ -114,6 +118,9 @@ function CaseView({ detail }: { detail: CaseDetail }) {
             <Button type={primary ? "primary" : "default"}>{label}</Button>
           </Link>
         ))}
+        <Button icon={<EditOutlined aria-hidden />} onClick={() => set({ correct: anyField })}>
+          更正
+        </Button>
         {detail.procedure.slip && (
           <Link to={`/cases/${encodeURIComponent(c.number)}/slip`}>
             <Button icon={<PrinterOutlined aria-hidden />}>给居民的查询单</Button>
@@ -133,6 +140,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
           {detail.account_notes?.map((note) => (
             <Alert key={note.text} type="warning" showIcon title={note.text} />
           ))}
+          <PendingCorrection detail={detail} />
           <SimilarCases detail={detail} />
           <Waiting detail={detail} />
           <CaseObjections detail={detail} />
@@ -182,6 +190,11 @@ function CaseView({ detail }: { detail: CaseDetail }) {
         <ActionPanel detail={detail} onAct={setActing} />
       </div>
       <ActDrawer detail={detail} offers={acting} onClose={() => setActing(undefined)} />
+      {correcting && (
+        <Suspense>
+          <CorrectDrawer detail={detail} field={correcting} onClose={() => set({ correct: undefined })} />
+        </Suspense>
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { CaseDetail } from "../../api/types";
-import { Corrections } from "../../components/Corrections";
+import { CorrectLink } from "../../components/CorrectLink";
+import { CorrectedTag, Corrections } from "../../components/Corrections";
 import { FieldValue } from "../../components/FieldValue";
 import { EmptyState } from "../../components/Loaded";
 import { isInField, labelled } from "../../components/Papers";
@@ -7,6 +8,7 @@ import { Retention } from "../../components/Retention";
 import { FileList } from "../../components/Uploads";
 import { useUnitName } from "../../components/useUnitName";
 import { linesOf, sectionsOf } from "../../lib/form";
+import { useCorrections } from "../correct/api";
 
 function hasPrivateFields(ui: unknown): boolean {
   return typeof ui === "object" && ui !== null && "only" in ui && Object.keys(ui.only ?? {}).length > 0;
@@ -16,6 +18,8 @@ function hasPrivateFields(ui: unknown): boolean {
 export function MaterialTab({ detail }: { detail: CaseDetail }) {
   const { filing } = detail;
   const unitName = useUnitName(detail.case.closed_at);
+  const { number } = detail.case;
+  const correctable = useCorrections(number).data?.fields.filter((f) => f.allowed || f.owner) ?? [];
   const others = filing.attachments.filter((f) => !isInField(filing, f));
   return (
     <div className="tab-pad stack">
@@ -31,6 +35,10 @@ export function MaterialTab({ detail }: { detail: CaseDetail }) {
                   <dt>{l.title}</dt>
                   <dd className="pre">
                     <FieldValue filing={filing} line={l} unitName={unitName} />
+                    <CorrectedTag filing={filing} field={l.field} />
+                    {correctable.some((f) => f.field === l.field) && (
+                      <CorrectLink number={number} field={l.field} title={l.title} />
+                    )}
                     {filing.ui.computed?.[l.field] && <p className="muted">自动算出：{filing.ui.computed[l.field]}</p>}
                   </dd>
                 </div>
@@ -39,7 +47,7 @@ export function MaterialTab({ detail }: { detail: CaseDetail }) {
           </section>
         ) : null;
       })}
-      {hasPrivateFields(filing.ui) && <Retention number={detail.case.number} />}
+      {hasPrivateFields(filing.ui) && <Retention number={number} />}
       <section className="form-read">
         <h3>附件</h3>
         {others.length > 0 ? (

@@ -1,6 +1,7 @@
 import { Segmented, Switch } from "antd";
 import { useMemo, useState } from "react";
 import type { EventView } from "../../api/types";
+import { ChangedValues } from "../../components/ChangedValues";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
@@ -99,6 +100,7 @@ function LineItem({ line }: { line: Line }) {
         ) : (
           about.length > 0 && <p className="muted">{about.join("、")}</p>
         )}
+        {e.changes && <ChangedValues changes={e.changes} />}
         {e.note && <blockquote className="event-note pre">{e.note}</blockquote>}
         {e.attachments && e.attachments.length > 0 && <FileList files={e.attachments} />}
         <p className="event-who">

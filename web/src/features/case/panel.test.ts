@@ -62,3 +62,10 @@ it("counts child cases by procedure and segment", () => {
     ["居委会换届", 1, [["尚未开始", 1, 0]]],
   ]);
 });
+
+it("leaves out an amendment that a correction replaces", () => {
+  const amend = (stage: string, replaced: boolean) => ({ action: "amend", stage, allowed: true, replaced });
+  expect(panel([], [amend("move", false), amend("reinstate", true)]).whole?.others.map((o) => o.stage)).toEqual([
+    "move",
+  ]);
+});

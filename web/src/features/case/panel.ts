@@ -26,8 +26,10 @@ export interface Panel {
 
 /** Sorts the actions of a case for its panel. Dangerous ones come last in their group. */
 export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
-  // The page says «read» by itself, and an amendment that is open has the buttons of its task.
-  const offers = detail.actions.filter((a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage));
+  // The page says «read» by itself, and an amendment that is open has the buttons of its task. 更正 stands for what it replaces.
+  const offers = detail.actions.filter(
+    (a) => a.action !== "read" && !a.irrelevant && !a.replaced && !openTaskOf(detail, a.stage),
+  );
   const tasks = new Map(detail.tasks.map((t) => [t.id, t]));
   const panel: Panel = { mine: [], few: [], stages: [] };
   const byStage = new Map<string, { task: Task; group: ActionGroup }[]>();

@@ -18,7 +18,7 @@ export function canAnswer({ task, actions }: TaskRow): boolean {
 
 /** The answers that a task can get together with others. */
 export function bulkAnswersOf(row: TaskRow): ActionOffer[] {
-  return canAnswer(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed) : [];
+  return canAnswer(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed && !a.replaced) : [];
 }
 
 /** The answers that all of some tasks can get at once: they are of one procedure and at one stage. */

@@ -32,10 +32,12 @@ interface Props {
   showAll: boolean;
   /** The case that the form belongs to. */
   number?: string;
+  /** Draws only this field, whichever stage has asked for it, and leaves its title to the page. */
+  only?: string;
 }
 
 /** The fields of a form from its JSON Schema, in sections, each with its help and what is wrong with it. */
-export function FormFields({ procedure, form, onChange, findings, refused, showAll, number }: Props) {
+export function FormFields({ procedure, form, onChange, findings, refused, showAll, number, only }: Props) {
   const { schema, ui } = procedure;
   const [touched, setTouched] = useState<Set<string>>(new Set());
   const afterPress = useAfterPress();
@@ -57,13 +59,14 @@ export function FormFields({ procedure, form, onChange, findings, refused, showA
       onChange,
       findings,
       number,
+      only,
       errors: shown,
       wrong: findings.flatMap((f) => (f.level === "block" && f.field ? [f.field] : [])),
       stops: findings.filter((f) => f.stops).map((f) => f.message),
       referrals: findings.filter((f) => f.instead),
       earliest: Object.fromEntries(findings.filter((f) => f.earliest).map((f) => [`f_${f.field}`, f.earliest])),
     }),
-    [procedure, form, onChange, findings, number, shown],
+    [procedure, form, onChange, findings, number, only, shown],
   );
   return (
     <Form

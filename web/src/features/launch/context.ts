@@ -14,6 +14,8 @@ export interface FormFieldsContext {
   referrals: Finding[];
   /** The case that the form belongs to; none while it is filed. */
   number?: string;
+  /** The one field that is drawn; without it, the whole form is. */
+  only?: string;
   /** What is shown as wrong, by dotted path. */
   errors: { field?: string; message: string }[];
   /** The first possible days, by the ids of their controls. */

@@ -8,7 +8,9 @@ import type {
 import { Button } from "antd";
 import { type ReactNode, useState } from "react";
 import type { FormData } from "../../api/types";
-import { type FieldSchema, isAsked, lineOf, sectionsOf, totalsOf } from "../../lib/form";
+import { useMe } from "../../app/session";
+import { useUnitName } from "../../components/useUnitName";
+import { type FieldSchema, isAsked, isSetTable, lineOf, sectionsOf, totalsOf } from "../../lib/form";
 import { formatYuan } from "../../lib/money";
 import { ComputedField } from "./ComputedField";
 import type { FormFieldsContext } from "./context";
@@ -24,7 +26,7 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
     return <>{children}</>;
   }
   const errors = [...new Set(rawErrors ?? [])];
-  const { stops, procedure, referrals, findings } = props.registry.formContext as FormFieldsContext;
+  const { stops, procedure, referrals, findings, only } = props.registry.formContext as FormFieldsContext;
   const how = Object.entries(procedure.ui.computed ?? {}).find(([field]) => id === `f_${field}`)?.[1];
   if (how !== undefined) {
     const own = findings.filter((f) => id === `f_${f.field}`);
@@ -49,7 +51,11 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
     <Frame group={group} labelledBy={`${id}-label`}>
       <div className="form-control">
         {(displayLabel || group) && !single && (
-          <Label className="field-label" id={`${id}-label`} {...(group ? {} : { htmlFor: id })}>
+          <Label
+            className={id === `f_${only}` ? "visually-hidden" : "field-label"}
+            id={`${id}-label`}
+            {...(group ? {} : { htmlFor: id })}
+          >
             {label}
             {needed ? <span className="must">必填</span> : null}
           </Label>
@@ -92,12 +98,23 @@ function Frame({ group, labelledBy, children }: { group: boolean; labelledBy: st
 export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSchema>) {
   const { properties, registry } = props;
   const context = registry.formContext as FormFieldsContext;
+  const [table, row, cell] = props.fieldPathId.path;
+  if (isSetTable(String(table)) && row !== undefined && cell === undefined) {
+    return (
+      <SetRow row={props.formData ?? {}}>
+        {properties.filter((p) => !setColumns.includes(p.name)).map((p) => p.content)}
+      </SetRow>
+    );
+  }
   if (props.fieldPathId.$id !== "f") {
     const inner = Object.values(props.schema.properties ?? {});
     const checks = inner.every((s) => typeof s !== "boolean" && s.type === "boolean");
     return <div className={checks ? "check-grid" : "form-fields"}>{properties.map((p) => p.content)}</div>;
   }
-  const { procedure, form, wrong } = context;
+  const { procedure, form, wrong, only } = context;
+  if (only) {
+    return properties.find((p) => p.name === only)?.content;
+  }
   const { settled, widgets } = procedure.ui;
   const drawn = (f: string) => isAsked(f, form, procedure.ui) && !settled?.includes(f) && widgets?.[f] !== "none";
   const sections = sectionsOf(procedure.schema, procedure.ui)
@@ -123,6 +140,22 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
         );
       })}
     </>
+  );
+}
+
+/** The columns that say which unit and period a row belongs to. Nobody types them. */
+const setColumns = ["unit", "period"];
+
+/** What was filled in for one unit or period. The rows of other units than the user's are folded. */
+function SetRow({ row, children }: { row: FormData; children: ReactNode }) {
+  const unitName = useUnitName();
+  const { posts } = useMe();
+  const unit = typeof row.unit === "string" ? row.unit : "";
+  return (
+    <details className="form-item" open={!unit || posts.some((p) => p.unit === unit)}>
+      <summary>{[unit && unitName(unit), row.period].filter(Boolean).join(" · ")}</summary>
+      <div className="form-fields">{children}</div>
+    </details>
   );
 }
 
@@ -162,6 +195,9 @@ export function ArrayTemplate(props: ArrayFieldTemplateProps<FormData[], RJSFSch
   const { items, canAdd, onAddClick, fieldPathId, schema } = props;
   const { widgets = {} } = (props.registry.formContext as FormFieldsContext).procedure.ui;
   const field = fieldPathId.path.join(".");
+  if (isSetTable(field) && fieldPathId.path.length === 1) {
+    return <div className="form-items form-rows">{items}</div>;
+  }
   if (widgets[field] === "table") {
     const table = schema as FieldSchema;
     const totals = Object.entries(totalsOf(table, props.formData, field, widgets));
@@ -197,7 +233,11 @@ export function ArrayItemTemplate({
 }: ArrayFieldItemTemplateProps<FormData[], RJSFSchema>) {
   const { hasRemove, onRemoveItem, hasMoveUp, onMoveUpItem, hasMoveDown, onMoveDownItem } = buttonsProps;
   const { widgets } = (registry.formContext as FormFieldsContext).procedure.ui;
-  const name = `第 ${index + 1} ${widgets?.[String(buttonsProps.fieldPathId.path[0])] === "table" ? "行" : "项"}`;
+  const [table, , cell] = buttonsProps.fieldPathId.path;
+  if (isSetTable(String(table)) && cell === undefined) {
+    return children; // its rows are neither moved nor removed
+  }
+  const name = `第 ${index + 1} ${widgets?.[String(table)] === "table" ? "行" : "项"}`;
   return (
     <section className="form-item" aria-label={name}>
       <div className="row form-item-head">

@@ -127,16 +127,14 @@ function CheckboxWidget({ id, value, onChange, label, schema, disabled, readonly
   );
 }
 
-/** Whole numbers only. */
+/** Whole numbers only. The server refuses one that is out of bounds; the control would replace it with the bound, unnoticed. */
 function UpDownWidget(props: Props) {
-  const { id, value, onChange, onBlur, schema } = props;
+  const { id, value, onChange, onBlur } = props;
   return (
     <NumberInput
       {...common(props)}
       value={value}
       precision={0}
-      min={schema.minimum}
-      max={schema.maximum}
       controls={false}
       inputMode="numeric"
       onChange={(v) => onChange(v ?? undefined)}

@@ -1,16 +1,30 @@
 import type { ReactNode } from "react";
+import { Link } from "react-router";
 import type { Notice } from "../../api/types";
 import { useToday } from "../../app/now";
 import { shortDay } from "../../lib/dates";
 import "../../components/notice.css";
 
-type Shown = Pick<Notice, "objections" | "may_object" | "object_left" | "version" | "replaced_by" | "until">;
+type Shown = Pick<
+  Notice,
+  "objections" | "may_object" | "object_left" | "version" | "replaced_by" | "until" | "corrects" | "corrected_by"
+>;
 
-/** What a notice means today: displayed until when, open to objections until when, the list in force or replaced. */
+/** What a notice means today: displayed until when, open to objections until when, the list in force or replaced, corrected. */
 export function NoticeState({ notice: n }: { notice: Shown }) {
   const today = useToday();
   return (
     <p className="row notice-state">
+      {n.corrected_by && (
+        <Said tag="yellow" word="已更正">
+          {n.corrected_by.map((id, i, all) => (
+            <Link key={id} to={`/notices/${encodeURIComponent(id)}`}>
+              {all.length > 1 ? `看第 ${i + 1} 份更正公告 ` : "看更正公告"}
+            </Link>
+          ))}
+        </Said>
+      )}
+      {n.corrects && <Link to={`/notices/${encodeURIComponent(n.corrects)}`}>看原公告</Link>}
       {n.objections && (
         <Said tag={n.may_object ? "yellow" : "grey"} word={n.may_object ? "可提异议" : "异议期已过"}>
           {shortDay(n.objections)}止{n.object_left ? `，${n.object_left.text}` : ""}

@@ -30,7 +30,10 @@ export const purchases: Feature = {
     }
     return contract ? contractLink(contract) : undefined;
   },
-  formWidgets: { evaluation: lazy(() => import("./evaluation/EvaluationWidget")) },
+  formWidgets: {
+    evaluation: lazy(() => import("./evaluation/EvaluationWidget")),
+    marks: lazy(() => import("./evaluation/MarksWidget")),
+  },
   slots: {
     deskPanels: {
       when: ({ me }) => me.posts.some((p) => ["street.head", "street.office", "government.office"].includes(p.role)),

@@ -54,8 +54,6 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
         {...common}
         value={typeof value === "number" ? value : null}
         precision={0}
-        min={schema.minimum}
-        max={schema.maximum}
         controls={false}
         inputMode="numeric"
         onChange={(v) => onChange(v ?? undefined)}

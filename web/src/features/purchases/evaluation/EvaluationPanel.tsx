@@ -1,4 +1,5 @@
 import type { CaseProps } from "../../../app/feature";
+import { CorrectLink } from "../../../components/CorrectLink";
 import { useEvaluation } from "./api";
 import { History } from "./History";
 import { MarksGrid } from "./MarksGrid";
@@ -39,6 +40,10 @@ export default function EvaluationPanel({ detail }: CaseProps) {
         <details>
           <summary>各人打的分</summary>
           <MarksGrid criteria={standings.criteria} rows={rows} />
+          <p className="muted">
+            分数录错了？
+            <CorrectLink number={detail.case.number} field="sheets" title="评分表" />
+          </p>
         </details>
       )}
       <History members={members} />

@@ -1,6 +1,15 @@
 import { describe, expect, it } from "vitest";
 import type { Member } from "./api";
-import { blockOf, problemAt, rowsOf, sheetsOf, withMarks, withObjectiveMarks } from "./sheets";
+import {
+  blockOf,
+  problemAt,
+  rowsOf,
+  rowsOfSheets,
+  sheetsOf,
+  withCorrectedMarks,
+  withMarks,
+  withObjectiveMarks,
+} from "./sheets";
 
 const criteria = [
   { name: "方案", most: 50 },
@@ -42,4 +51,19 @@ describe("the grid of marks", () => {
       ["", "客观分不一致"],
     ]);
   });
+});
+
+it("corrects one mark with its total, and leaves the other sheets as they were written", () => {
+  const sheets = [
+    own,
+    { expert: "甲评", bidder: "甲", marks: "4，29", total: "33" },
+    { expert: "乙评", bidder: "甲", marks: "41，29", total: "70" },
+  ];
+  const rows = withMarks(rowsOfSheets(sheets, criteria), criteria, 1, 0, [["40"]]);
+  expect(rows.map((r) => r.online)).toEqual([true, false, false]);
+  expect(withCorrectedMarks(sheets, criteria, rows)).toEqual([
+    own,
+    { ...sheets[1], marks: "40 29", total: "69" },
+    sheets[2],
+  ]);
 });

@@ -42,18 +42,39 @@ export function rowsOf(
   return experts.flatMap((expert) =>
     bidders.map((bidder) => {
       const own = ownSheet(members, expert, bidder);
-      const marks =
-        (own ?? sheets.find((s) => !s.online && s.expert === expert && s.bidder === bidder))?.marks
-          .trim()
-          .split(/[\s,，、]+/) ?? [];
-      return {
-        expert,
-        bidder,
-        online: Boolean(own),
-        marks: criteria.map((_, i) => (marks[i] === empty ? "" : (marks[i] ?? ""))),
-      };
+      const sheet = own ?? sheets.find((s) => !s.online && s.expert === expert && s.bidder === bidder);
+      return { expert, bidder, online: Boolean(own), marks: marksOf(sheet, criteria) };
     }),
   );
+}
+
+function marksOf(sheet: Sheet | undefined, criteria: Criterion[]): string[] {
+  const marks = sheet?.marks.trim().split(/[\s,，、]+/) ?? [];
+  return criteria.map((_, i) => (marks[i] === empty ? "" : (marks[i] ?? "")));
+}
+
+/** The marks and the total of a row, as a sheet holds them. */
+const written = ({ marks }: GridRow) => ({
+  marks: marks.map((m) => m || empty).join(" "),
+  total: totalOf(marks) || "0",
+});
+
+/** Returns a row for each sheet of a report that has been sent, in their order. */
+export function rowsOfSheets(sheets: Sheet[], criteria: Criterion[]): GridRow[] {
+  return sheets.map((s) => ({
+    expert: s.expert,
+    bidder: s.bidder,
+    online: Boolean(s.online),
+    marks: marksOf(s, criteria),
+  }));
+}
+
+/** Puts the rows of rowsOfSheets back into their sheets. A sheet whose marks are unchanged stays exactly as it is. */
+export function withCorrectedMarks(sheets: Sheet[], criteria: Criterion[], rows: GridRow[]): Sheet[] {
+  return sheets.map((sheet, i) => {
+    const row = rows[i];
+    return row && row.marks.join(" ") !== marksOf(sheet, criteria).join(" ") ? { ...sheet, ...written(row) } : sheet;
+  });
 }
 
 /** Makes one word of what was typed into a cell: a sheet separates its marks by spaces and commas. */
@@ -105,12 +126,7 @@ export function sheetsOf(rows: GridRow[], old: Sheet[]): Sheet[] {
   const typed = rows.filter((r) => !r.online && r.marks.some(Boolean));
   return [
     ...old.filter((s) => !rows.some((r) => r.expert === s.expert && r.bidder === s.bidder)),
-    ...typed.map(({ expert, bidder, marks }) => ({
-      expert,
-      bidder,
-      marks: marks.map((m) => m || empty).join(" "),
-      total: totalOf(marks) || "0",
-    })),
+    ...typed.map((row) => ({ expert: row.expert, bidder: row.bidder, ...written(row) })),
   ];
 }
 

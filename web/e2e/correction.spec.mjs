@@ -1,0 +1,137 @@
+// 更正 in the browser: a slip that nobody has relied on, one that a reviewer confirms from a message, and a field of another post.
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { seen } from "./access.mjs";
+import { enter, serving, told } from "./browser.mjs";
+import { Play } from "./play.mjs";
+import { cookieOf } from "./sessions.mjs";
+
+let play;
+const at = serving(async (url) => {
+  play = new Play(url);
+});
+
+const secretaries = { wide: "sq0101.jing", phone: "sq0102.duan" };
+const street = "jd01.jin";
+const candidates = ["示例-丁一", "示例-王槐", "示例-田荫", "示例-江岸"];
+const submit = (page) => page.locator(".correct .act-buttons .ant-btn-primary");
+const open = (page) => page.locator(".page-head").getByRole("button", { name: "更正" }).click();
+const pick = (page, words) => page.locator("button.correct-line", { hasText: words }).first().click();
+
+/** Takes a Party election past its meeting, in which the votes of the last two candidates are swapped. */
+async function elect(secretary, number) {
+  await play.answer(street, number, "reply", "agree", { form: { departments: ["XW-JW"] } });
+  await play.answer(secretary, number, "recommend", "submit", { form: { people: candidates } });
+  await play.answer("jw.cao", number, "vetting", "agree");
+  await play.answer(street, number, "approve", "agree");
+  await play.comes(secretary, number, "meeting");
+  const { now } = await play.ask(secretary, "GET", "/clock");
+  const votes = [45, 40, 10, 38].map((n, i) => ({ name: candidates[i], for: n }));
+  const meeting = { held: now.slice(0, 10), due: 50, present: 50, issued: 50, returned: 50, votes };
+  await play.answer(secretary, number, "meeting", "submit", { form: meeting, files: [await play.paper(secretary)] });
+  const session = { form: { secretary: candidates[0] }, files: [await play.paper(secretary)] };
+  await play.answer(secretary, number, "session", "submit", session);
+  await play.answer(street, number, "approval", "agree");
+}
+
+for (const size of ["wide", "phone"]) {
+  describe(size, () => {
+    const secretary = secretaries[size];
+    let number;
+
+    it("corrects a slip that nobody has relied on in three clicks", () =>
+      at.visit(size, async (page) => {
+        const form = { term: 4, day: "2027-01-20", seats: 3 };
+        ({ number } = await play.ask(secretary, "POST", "/cases", { kind: "party", form }));
+        await enter(page, secretary, `/cases/${number}`);
+        await open(page);
+        await page.locator("button.correct-line").first().waitFor();
+        await seen(page, "correction-choose");
+        await pick(page, "第几届");
+        await page.locator("#f_term:focus").waitFor();
+        await page.keyboard.type("5"); // it replaces the wrong value
+        await submit(page).click();
+        await page.locator("h1", { hasText: "第 5 届" }).waitFor();
+        await page.locator(".event-body", { hasText: "第几届：原为 4 → 现为 5" }).waitFor();
+        await page.getByRole("tab", { name: /材料/ }).click();
+        await page.locator(".form-line", { hasText: "第几届" }).getByText("已更正").waitFor();
+        await page.getByRole("link", { name: "更正第几届" }).waitFor();
+        await seen(page, "correction-marked");
+      }));
+
+    it("says at the field why a value is refused, and keeps what was typed", () =>
+      at.visit(size, async (page) => {
+        await enter(page, secretary, `/cases/${number}?correct=seats`);
+        await page.locator("#f_seats").fill("2");
+        await page.locator("#correct-reason").fill("看错了批复。");
+        await submit(page).click();
+        await page.locator(".correct .act-foot .ant-alert").waitFor();
+        await page.locator(".correct-field .field-errors").waitFor();
+        assert.equal(await page.locator("#f_seats").inputValue(), "2");
+        assert.equal(await page.locator("#correct-reason").inputValue(), "看错了批复。");
+        await seen(page, "correction-refused");
+      }));
+
+    it("asks the post that has entered a field to correct it", () =>
+      at.visit(size, async (page) => {
+        await enter(page, street, `/cases/${number}?correct=term`);
+        await page.getByRole("button", { name: "请对方更正第几届" }).click();
+        await page.keyboard.insertText("应当是第 6 届。");
+        await seen(page, "correction-ask");
+        await page.getByRole("button", { name: /^发给/ }).click();
+        await told(page, "已请");
+        const events = await play.ask(secretary, "GET", `/cases/${number}/events`);
+        assert.equal(events.findLast((e) => e.type === "case.copied").note, "请更正「第几届」。应当是第 6 届。");
+      }));
+
+    it("sends swapped votes to their reviewer, also after a withdrawal", () =>
+      at.visit(size, async (page) => {
+        await elect(secretary, number);
+        await enter(page, secretary, `/cases/${number}`);
+        const segments = await page.locator(".segment-title").allTextContents();
+        const pending = page.getByRole("region", { name: "等待确认的更正" });
+        const propose = async () => {
+          await open(page);
+          await pick(page, "得票");
+          await page.locator("#f_votes_2_for").fill("38");
+          await page.locator("#f_votes_3_for").fill("10");
+          await page.locator(".correct-aside[aria-busy=false] .correct-notice", { hasText: "示例-田荫" }).waitFor();
+          assert.match(await submit(page).textContent(), /^提交更正，送.*街道.*确认$/);
+          await seen(page, "correction-preview");
+          await submit(page).click();
+          await page.locator(".correct").waitFor({ state: "detached" });
+          await pending.getByText("原为 10 → 现为 38").waitFor();
+        };
+        await propose();
+        assert.deepEqual(await page.locator(".segment-title").allTextContents(), segments);
+        await seen(page, "correction-pending");
+        await pending.getByRole("button", { name: "撤回更正" }).click();
+        await pending.waitFor({ state: "detached" });
+        await propose();
+      }));
+
+    it("has the reviewer confirm from a message, and links the notice to its correction", () =>
+      at.visit(
+        size,
+        async (page) => {
+          const { tasks } = await play.ask(street, "GET", `/cases/${number}`);
+          const task = tasks.find((t) => t.stage === "Correction" && t.state === "open");
+          const [name, value] = (await cookieOf(at.url, street)).split("=");
+          await page.context().addCookies([{ name, value, url: at.url }]);
+          await page.goto(`/cases/${number}?act=${task.id}`);
+          await page.locator(".act").getByText("原为 10 → 现为 38").waitFor();
+          assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
+          await page.locator(".answer", { hasText: "同意更正" }).first().click();
+          await seen(page, "correction-confirm");
+          await page.locator(".act-buttons .ant-btn-primary").click();
+          await page.locator(".act").waitFor({ state: "detached" });
+
+          await page.goto(`/cases/${number}?tab=notices`);
+          await page.getByRole("link", { name: "看更正公告" }).first().click();
+          await page.locator(".notice-about").getByRole("link", { name: "看原公告" }).click();
+          await page.locator(".notice-about").getByText("已更正").waitFor();
+        },
+        { own: true },
+      ));
+  });
+}

@@ -1,0 +1,96 @@
+import { Button } from "antd";
+import type { ReactNode } from "react";
+import { ChangedValues } from "../../components/ChangedValues";
+import { NoticeBody } from "../../components/notices/NoticeBody";
+import { postTitle } from "../../lib/names";
+import { FindingItem } from "../launch/CheckPanel";
+import type { CorrectableField, Preview } from "./api";
+import "../../components/notice.css";
+
+interface Props {
+  preview: Preview;
+  /** The fields that the user may correct, and has not chosen yet. */
+  unchosen: CorrectableField[];
+  onChoose: (field: string) => void;
+}
+
+/** What would follow from a correction, or why it would be refused. */
+export function Consequences({ preview, unchosen, onChoose }: Props) {
+  const findings = preview.findings.filter((f) => f.level !== "ok");
+  const named = unchosen.filter(({ field }) => findings.some((f) => f.field?.split(".")[0] === field));
+  const said = findings.length > 0 && (
+    <div className="stack correct-doubts">
+      <ul className="findings">
+        {findings.map((f) => (
+          <FindingItem key={`${f.code} ${f.field} ${f.message}`} finding={f} />
+        ))}
+      </ul>
+      {named.map(({ field, title }) => (
+        <Button key={field} onClick={() => onChoose(field)}>
+          一并更正「{title}」
+        </Button>
+      ))}
+    </div>
+  );
+  if (!preview.ok) {
+    return (
+      <>
+        <h3>还不能这样更正</h3>
+        {said}
+      </>
+    );
+  }
+  const again = preview.again.map((s) => s.title).join("、");
+  return (
+    <>
+      <h3>更正以后</h3>
+      <ChangedValues changes={preview.changes} />
+      {preview.goes_back ? (
+        <Effect tag="yellow" word="重办">
+          {again || "按更正后的内容，有的环节要补办或者不再办理"}
+          <p className="muted">其余已经办过的环节仍然有效。确认以前，其他待办暂不能办理。</p>
+        </Effect>
+      ) : (
+        <Effect tag="grey" word="不变">
+          {preview.affects_result
+            ? "办件的结果。按更正后的内容，当时的办理可能不同，这一点会记入经过。"
+            : "已经办过的环节不用重办"}
+        </Effect>
+      )}
+      {preview.reissued.length > 0 && (
+        <Effect tag="accent" word="更新">
+          {preview.reissued.join("、")}
+        </Effect>
+      )}
+      {preview.notices.map((notice, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two notices can have one title
+        <Effect key={i} tag="accent" word="发出">
+          <details open={i === 0}>
+            <summary>{notice.title}</summary>
+            <div className="correct-notice">
+              <NoticeBody body={notice.body} />
+            </div>
+          </details>
+        </Effect>
+      ))}
+      {said}
+      <h3>谁来确认</h3>
+      {preview.confirmers.length === 0 && <p>不用别人确认，立即生效。</p>}
+      {preview.confirmers.map(({ holder, why }) => (
+        <div key={`${holder.unit} ${holder.role} ${holder.user}`}>
+          <strong>{postTitle(holder)}</strong>
+          <p className="muted">{why}</p>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function Effect({ tag, word, children }: { tag: string; word: string; children: ReactNode }) {
+  return (
+    <div className="correct-effect">
+      <span className={`tag tag-${tag}`}>{word}</span>
+      <div>{children}</div>
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+import { Drawer, Grid } from "antd";
+import type { CaseDetail } from "../../api/types";
+import { Loaded } from "../../components/Loaded";
+import { useCorrections } from "./api";
+import { CorrectForm } from "./CorrectForm";
+
+interface Props {
+  detail: CaseDetail;
+  /** The field to begin with. Without a field of that name, the user chooses one. */
+  field: string;
+  onClose: () => void;
+}
+
+/** The drawer in which values of a case are corrected (更正). */
+export default function CorrectDrawer({ detail, field, onClose }: Props) {
+  const { lg } = Grid.useBreakpoint();
+  const query = useCorrections(detail.case.number);
+  return (
+    <Drawer
+      open
+      onClose={onClose}
+      size={lg ? 960 : "100%"}
+      mask={{ closable: false }}
+      keyboard={false} // Escape closes the list of a control, and must not discard what was typed
+      title={
+        <>
+          更正：{detail.case.title}
+          <p className="muted correct-about">{detail.case.number} · 原来的内容和更正原因都会留在经过里</p>
+        </>
+      }
+    >
+      <Loaded query={query} rows={8}>
+        {(view) => <CorrectForm detail={detail} view={view} first={field} onClose={onClose} />}
+      </Loaded>
+    </Drawer>
+  );
+}

@@ -1,0 +1,215 @@
+import { PlusOutlined } from "@ant-design/icons";
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Input } from "antd";
+import { useMemo, useRef, useState } from "react";
+import { ApiError, errorMessage } from "../../api/errors";
+import type { Attachment, CaseDetail, FormData } from "../../api/types";
+import { Failure } from "../../components/Loaded";
+import { Uploads } from "../../components/Uploads";
+import { stillRefused } from "../../lib/findings";
+import { withDefaults } from "../../lib/form";
+import { useDebounced } from "../../lib/useDebounced";
+import { useUploadingPapers } from "../launch/uploading";
+import { type CorrectionsView, previewQuery, useCorrect } from "./api";
+import { Consequences } from "./Consequences";
+import { changedValues, hasConsequences, submitLabel } from "./draft";
+import { FieldEditor } from "./FieldEditor";
+import { FieldPicker } from "./FieldPicker";
+import { PendingCorrection } from "./PendingCorrection";
+import "../launch/form.css";
+import "./correct.css";
+
+interface Props {
+  detail: CaseDetail;
+  view: CorrectionsView;
+  /** The field to begin with. */
+  first: string;
+  onClose: () => void;
+}
+
+const usualReason = "录入时写错了。";
+const reasons = [usualReason, "录入时漏填了。", "与原始材料不符，以原始材料为准。", "情况有了变化。"];
+
+/** A correction while it is written: the right values, the reason, and what would follow. */
+export function CorrectForm({ detail, view, first, onClose }: Props) {
+  const { message } = App.useApp();
+  const client = useQueryClient();
+  const { filing } = detail;
+  const { number } = detail.case;
+  const wanted = view.fields.find((f) => f.field === first);
+  const [chosen, setChosen] = useState(wanted?.allowed && !view.why_not ? [first] : []);
+  const [adding, setAdding] = useState(false);
+  const [typed, setTyped] = useState<FormData>({});
+  const [reason, setReason] = useState(usualReason);
+  const [files, setFiles] = useState<Attachment[]>([]);
+  const [attaching, setAttaching] = useState(false);
+  const uploading = useUploadingPapers() || attaching;
+  const root = useRef<HTMLDivElement>(null);
+  const aside = useRef<HTMLElement>(null);
+
+  const before = useMemo(() => withDefaults(filing.schema, filing.form), [filing]);
+  const form = useMemo(() => ({ ...before, ...typed }), [before, typed]);
+  const values = changedValues(view.fields, filing, before, typed);
+  const text = JSON.stringify(values);
+  const isChanged = text !== "{}";
+  const settled = useDebounced(text, 400);
+  const correct = useCorrect(number);
+  const query = useQuery({
+    ...previewQuery(number, filing.schema, settled),
+    enabled: settled !== "{}" && !correct.isPending && !correct.isSuccess,
+    placeholderData: keepPreviousData,
+  });
+  const preview = isChanged ? query.data : undefined;
+  const isCurrent = text === settled && query.isSuccess && !query.isPlaceholderData;
+
+  /** Sends the correction. It returns a hint instead if something is missing, or has consequences that were not on the screen yet. */
+  const trySending = async (): Promise<string | undefined> => {
+    const untaken = root.current?.querySelector<HTMLElement>("[data-pending]"); // text that a control has not put into the form yet
+    if (untaken) {
+      untaken.focus();
+      return untaken.dataset.pending;
+    }
+    if (!isChanged) {
+      return "还没有更改任何内容。";
+    }
+    if (!reason.trim()) {
+      document.getElementById("correct-reason")?.focus();
+      return "请写明为什么改。";
+    }
+    const assessed = await client.fetchQuery(previewQuery(number, filing.schema, text));
+    const isUnseen = !isCurrent || JSON.stringify(assessed) !== JSON.stringify(preview);
+    if (!assessed.ok || (isUnseen && hasConsequences(assessed))) {
+      aside.current?.scrollIntoView({ block: "nearest" });
+      return assessed.ok ? "请看过更正以后会怎样，再提交。" : assessed.findings[0]?.message;
+    }
+    await correct.mutateAsync({ values, reason: reason.trim(), files: files.map((f) => f.id) });
+    message.success(assessed.confirmers.length > 0 ? "已提交更正，确认以后生效" : "已更正");
+    onClose();
+  };
+  const attempt = useMutation({ mutationFn: trySending });
+  const trouble = attempt.error ? errorMessage(attempt.error) : attempt.data;
+  const held = correct.error instanceof ApiError ? correct.error.fields : [];
+  const refused = stillRefused(held, correct.variables?.values, values);
+
+  const edit = (next: (old: FormData) => FormData) => {
+    setTyped(next);
+    if (!attempt.isPending) {
+      attempt.reset();
+    }
+  };
+  const choose = (field: string) => {
+    setChosen([...chosen, field]);
+    setAdding(false);
+  };
+  const remove = (field: string) => {
+    setChosen(chosen.filter((f) => f !== field));
+    edit((old) => Object.fromEntries(Object.entries(old).filter(([f]) => f !== field)));
+  };
+  const unchosen = view.fields.filter((f) => !chosen.includes(f.field));
+  const picker = (searched?: string) => (
+    <FieldPicker detail={detail} fields={unchosen} form={form} searched={searched} onChoose={choose} />
+  );
+
+  if (chosen.length === 0) {
+    return view.why_not ? (
+      <div className="stack">
+        <Alert type="info" showIcon title={view.why_not} />
+        <PendingCorrection detail={detail} />
+      </div>
+    ) : (
+      <div className="stack">
+        <h3>哪一项写错了</h3>
+        {picker(wanted && !wanted.allowed ? wanted.title : undefined)}
+      </div>
+    );
+  }
+  return (
+    <div className="correct" ref={root}>
+      <div className="correct-main">
+        <h3>改什么</h3>
+        {chosen.map((field) => (
+          <FieldEditor
+            key={field}
+            detail={detail}
+            field={field}
+            form={form}
+            findings={isCurrent && preview ? preview.findings : []}
+            refused={refused}
+            onChange={(value) => edit((old) => ({ ...old, [field]: value }))}
+            onRemove={() => remove(field)}
+          />
+        ))}
+        <div>
+          <Button
+            type="link"
+            icon={<PlusOutlined aria-hidden />}
+            aria-expanded={adding}
+            onClick={() => setAdding(!adding)}
+          >
+            再改一项
+          </Button>
+        </div>
+        {adding && picker()}
+        <div className="field">
+          <label className="field-label" htmlFor="correct-reason">
+            为什么改
+          </label>
+          <Input.TextArea
+            id="correct-reason"
+            value={reason}
+            onChange={(e) => setReason(e.target.value)}
+            autoSize={{ minRows: 2, maxRows: 8 }}
+            maxLength={2000}
+            placeholder="能看这件的人都看得到，不要写个人情况"
+          />
+          <fieldset className="phrases" aria-label="常用的原因">
+            {reasons.map((phrase) => (
+              <Button key={phrase} size="small" onClick={() => setReason(phrase)}>
+                {phrase}
+              </Button>
+            ))}
+          </fieldset>
+        </div>
+        <div className="field">
+          <p className="field-label" id="correct-files">
+            附件<span className="muted">可不上传</span>
+          </p>
+          <Uploads value={files} onChange={setFiles} onBusy={setAttaching} labelledBy="correct-files" />
+        </div>
+      </div>
+      <aside
+        className="correct-aside"
+        ref={aside}
+        aria-label="更正以后"
+        aria-live="polite"
+        aria-busy={isChanged && !isCurrent}
+      >
+        {isChanged && query.error ? (
+          <Failure error={query.error} onRetry={() => query.refetch()} />
+        ) : preview ? (
+          <Consequences preview={preview} unchosen={unchosen.filter((f) => f.allowed)} onChoose={choose} />
+        ) : (
+          <>
+            <h3>更正以后</h3>
+            <p className="muted">填上正确的内容，这里就会显示有什么变化、要谁确认。</p>
+          </>
+        )}
+      </aside>
+      <div className="act-foot">
+        <div role="alert">{trouble && <Alert type="warning" showIcon title={trouble} />}</div>
+        <div className="act-buttons">
+          {preview?.ok && preview.confirmers.length > 0 && <p className="muted">确认以后生效，此前您可以撤回。</p>}
+          <Button onClick={onClose}>取消</Button>
+          <Button
+            type="primary"
+            loading={attempt.isPending || correct.isSuccess}
+            disabled={uploading}
+            onClick={() => attempt.mutate()}
+          >
+            {submitLabel(preview)}
+          </Button>
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,148 @@
+import { App, Button, Input } from "antd";
+import { useState } from "react";
+import { errorMessage } from "../../api/errors";
+import type { ActionOffer, CaseDetail, FormData } from "../../api/types";
+import { useAct } from "../../components/useAct";
+import { useUnitName } from "../../components/useUnitName";
+import { postTitle } from "../../lib/names";
+import type { CorrectableField } from "./api";
+import { type Choice, groupChoices } from "./draft";
+
+interface Props {
+  detail: CaseDetail;
+  fields: CorrectableField[];
+  /** The form with what has been corrected so far. */
+  form: FormData;
+  /** What the search begins with. */
+  searched?: string;
+  onChoose: (field: string) => void;
+}
+
+/** The values of a case by the step at which they were entered. One that the user may not correct says who may, or why nobody may. */
+export function FieldPicker({ detail, fields, form, searched = "", onChoose }: Props) {
+  const [search, setSearch] = useState(searched);
+  const unitName = useUnitName(detail.case.closed_at);
+  const groups = groupChoices(fields, detail.filing, form, search, unitName);
+  return (
+    <div className="stack">
+      <Input
+        allowClear
+        aria-label="查找要更正的内容"
+        placeholder="输入栏目的名称，或者写错的内容"
+        value={search}
+        onChange={(e) => setSearch(e.target.value)}
+      />
+      {groups.map(({ step, choices }) => (
+        <section key={step} aria-label={`「${step}」时填写的`}>
+          <h4 className="correct-step">「{step}」时填写的</h4>
+          <ul>
+            {choices.map((choice) => (
+              <li key={choice.field} className="correct-choice">
+                {choice.allowed ? (
+                  <button type="button" className="correct-line" onClick={() => onChoose(choice.field)}>
+                    <Value of={choice} />
+                    <span className="correct-go">修改</span>
+                  </button>
+                ) : (
+                  <ClosedChoice detail={detail} choice={choice} />
+                )}
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+      {groups.length === 0 && (
+        <p className="muted">
+          没有找到。这里只列出已经填过、您能查看的栏目。办理结果和意见不在这里改，请在办件页「撤回」或者「退回」。
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Value({ of }: { of: Choice }) {
+  return (
+    <>
+      <span className="correct-name">{of.title}</span>
+      <span className={of.text ? "correct-value" : "correct-value muted"}>{of.text || "未填"}</span>
+    </>
+  );
+}
+
+/** A field of another post, which can be asked to correct it, or a final one. */
+function ClosedChoice({ detail, choice }: { detail: CaseDetail; choice: Choice }) {
+  const [asking, setAsking] = useState(false);
+  const { owner } = choice;
+  const copy = detail.actions.find((a) => a.action === "copy" && a.allowed);
+  return (
+    <>
+      <div className="correct-line">
+        <Value of={choice} />
+        {owner && copy && !asking && (
+          <Button size="small" aria-label={`请对方更正${choice.title}`} onClick={() => setAsking(true)}>
+            请对方更正
+          </Button>
+        )}
+      </div>
+      <p className="correct-why muted">{owner ? `由${postTitle(owner)}更正` : choice.why_not}</p>
+      {asking && owner && copy && (
+        <Request
+          number={detail.case.number}
+          copy={copy}
+          owner={owner}
+          title={choice.title}
+          onDone={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}
+
+interface RequestProps {
+  number: string;
+  copy: ActionOffer;
+  owner: NonNullable<Choice["owner"]>;
+  title: string;
+  onDone: () => void;
+}
+
+/** Asks the post that has entered a field to correct it, by sending it a copy of the case. */
+function Request({ number, copy, owner, title, onDone }: RequestProps) {
+  const { message } = App.useApp();
+  const act = useAct(number);
+  const [text, setText] = useState("");
+  const send = () => {
+    const target = owner.role ? { unit: owner.unit, role: owner.role } : { unit: owner.unit, user: owner.user };
+    const onSuccess = () => {
+      message.success(`已请${postTitle(owner)}更正`);
+      onDone();
+    };
+    act.mutate({ offer: copy, input: { target, opinion: `请更正「${title}」。${text.trim()}` } }, { onSuccess });
+  };
+  return (
+    <div className="stack correct-request">
+      <Input.TextArea
+        autoFocus
+        aria-label={`${title}错在哪里`}
+        placeholder="错在哪里，应当是什么。能看这件的人都看得到，不要写个人情况"
+        autoSize={{ minRows: 2, maxRows: 6 }}
+        maxLength={1000}
+        value={text}
+        onChange={(e) => setText(e.target.value)}
+      />
+      {act.error && (
+        <p className="field-errors" role="alert">
+          {errorMessage(act.error)}
+        </p>
+      )}
+      <p className="row">
+        <Button loading={act.isPending} onClick={send}>
+          发给{postTitle(owner)}
+        </Button>
+        <Button type="text" onClick={onDone}>
+          不发了
+        </Button>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import { App, Button } from "antd";
+import { errorMessage } from "../../api/errors";
+import type { CaseDetail } from "../../api/types";
+import { ChangedValues } from "../../components/ChangedValues";
+import { Loaded } from "../../components/Loaded";
+import { FileList } from "../../components/Uploads";
+import { isOpen } from "../../lib/answers";
+import { moment } from "../../lib/dates";
+import { postTitle } from "../../lib/names";
+import { confirmationStage } from "../../lib/stages";
+import { useCorrections, useWithdrawal } from "./api";
+
+/** The correction that waits for its confirmation, if the case has one: its values, its reason, and who is awaited. */
+export function PendingCorrection({ detail }: { detail: CaseDetail }) {
+  return detail.case.correction ? <Proposal detail={detail} /> : null;
+}
+
+function Proposal({ detail }: { detail: CaseDetail }) {
+  const { message } = App.useApp();
+  const { number, correction } = detail.case;
+  const query = useCorrections(number);
+  const withdrawal = useWithdrawal(number);
+  const awaited = detail.tasks
+    .filter((t) => t.stage === confirmationStage && isOpen(t))
+    .map((t) => postTitle(t.holder));
+  const withdraw = (proposal: number) =>
+    withdrawal.mutateAsync(proposal).then(
+      () => message.success("已撤回更正，内容不变"),
+      (error) => message.warning(errorMessage(error), 6),
+    );
+  return (
+    <section className="corrections" aria-label="等待确认的更正">
+      <h3>等待确认的更正</h3>
+      <Loaded query={query} rows={2}>
+        {({ pending }) =>
+          pending && (
+            <>
+              <ChangedValues changes={pending.changes} />
+              {pending.changes.length === 0 && <p>更正的是保密栏目：{correction?.titles.join("、")}。</p>}
+              <p className="pre">原因：{pending.reason}</p>
+              {pending.attachments && <FileList files={pending.attachments} />}
+              <p className="muted">
+                {pending.by} {moment(pending.at)} 提出{awaited.length > 0 && `，等${awaited.join("、")}确认`}。
+                {correction?.holds ? "有的环节要重办，确认以前其他待办暂不能办理。" : "确认以前，内容不变。"}
+              </p>
+              {pending.may_withdraw && (
+                <p>
+                  <Button loading={withdrawal.isPending} onClick={() => void withdraw(pending.seq)}>
+                    撤回更正
+                  </Button>
+                </p>
+              )}
+            </>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

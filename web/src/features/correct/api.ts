@@ -1,0 +1,70 @@
+import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import { awaitCommand } from "../../api/command";
+import { keys } from "../../api/keys";
+import type { FormData, Schemas } from "../../api/types";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { refresh } from "../../app/live";
+import type { FieldSchema } from "../../lib/form";
+import { checkReadable } from "../../lib/unread";
+
+export type CorrectableField = Schemas["CorrectableField"];
+export type CorrectionsView = Schemas["CorrectionsView"];
+export type Preview = Schemas["CorrectionPreview"];
+
+/** Loads the fields of a case that can be corrected, and its pending correction. */
+export function useCorrections(number: string) {
+  return useQuery({
+    queryKey: keys.case(number, "corrections"),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/corrections", { params: { path: { number } } })),
+  });
+}
+
+/** The query of what would follow from a correction. `values` is the JSON text of the right values. */
+export function previewQuery(number: string, schema: FieldSchema, values: string) {
+  const ask = (readable: FormData) =>
+    data(
+      api.POST("/api/v1/cases/{number}/corrections/preview", {
+        params: { path: { number } },
+        body: { values: readable },
+      }),
+    );
+  return queryOptions({
+    queryKey: [...keys.case(number, "correction-preview"), values],
+    queryFn: async (): Promise<Preview> => {
+      const preview = await checkReadable(JSON.parse(values), schema, ask);
+      const unread = preview.findings.filter((f) => f.code === "input.unread");
+      return unread.length > 0 ? { ...preview, ok: false, findings: unread } : preview;
+    },
+    staleTime: 10_000,
+    gcTime: 60_000,
+  });
+}
+
+/** Sends a correction, and follows it to its end. */
+export function useCorrect(number: string) {
+  const client = useQueryClient();
+  const { header, answered } = useIdempotencyKey();
+  return useMutation({
+    mutationFn: async (body: { values: FormData; reason: string; files: string[] }) => {
+      const params = { path: { number }, header: header(body) };
+      return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
+    },
+    onSuccess: answered,
+    onSettled: () => refresh(client, [number]),
+  });
+}
+
+/** Withdraws the correction that waits for its confirmation. */
+export function useWithdrawal(number: string) {
+  const client = useQueryClient();
+  const { header, answered } = useIdempotencyKey();
+  return useMutation({
+    mutationFn: async (proposal: number) => {
+      const params = { path: { number }, header: header(proposal) };
+      return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections/withdraw", { params })));
+    },
+    onSuccess: answered,
+    onSettled: () => refresh(client, [number]),
+  });
+}

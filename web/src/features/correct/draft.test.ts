@@ -1,0 +1,85 @@
+import { expect, it } from "vitest";
+import type { Filing } from "../../api/types";
+import type { Preview } from "./api";
+import { changedValues, groupChoices, hasConsequences, submitLabel } from "./draft";
+
+const form = {
+  title: "助餐",
+  term: "temporary",
+  end: "2026-12-20",
+  budget: 96_000_000,
+  votes: [{ name: "丁一", for: 7 }],
+};
+const titles = {
+  note: "备注",
+  title: "名称",
+  term: "期限",
+  end: "结束日期",
+  why: "长期的理由",
+  budget: "预算",
+  votes: "得票",
+};
+const filing = {
+  form,
+  schema: { properties: Object.fromEntries(Object.entries(titles).map(([field, title]) => [field, { title }])) },
+  ui: { widgets: { budget: "money" }, when: { end: { term: "temporary" }, why: { term: "standing" } }, later: ["end"] },
+} as unknown as Filing;
+const fields = Object.entries(titles)
+  .sort()
+  .map(([field, title]) => ({
+    field,
+    title,
+    step: field === "budget" ? "预算审核" : "发起",
+    allowed: field !== "budget",
+  }));
+
+const listed = (search: string, now: Record<string, unknown> = form) =>
+  groupChoices(fields, filing, now, search, String).map((g) => `${g.step}：${g.choices.map((c) => c.field)}`);
+
+it("lists the user's own steps first, with filled fields before empty ones, and only those that the form asks for", () => {
+  expect(listed("")).toEqual(["发起：title,term,end,votes,note", "预算审核：budget"]);
+  expect(listed("理由", { ...form, term: "standing" })).toEqual(["发起：why"]);
+});
+
+it("finds a field by its wrong value, an amount also without its commas", () => {
+  expect(listed("助餐")).toEqual(["发起：title"]);
+  expect(listed("960000")).toEqual(["预算审核：budget"]);
+});
+
+it("sends only what differs, and null for an emptied field", () => {
+  const sent = (typed: Record<string, unknown>) => changedValues(fields, filing, form, typed);
+  expect(sent({ title: "助餐", note: "", votes: [{ for: 7, absent: false, name: "丁一" }] })).toEqual({});
+  expect(sent({ title: undefined, votes: [{ name: "丁一", for: 70 }] })).toEqual({
+    title: null,
+    votes: [{ name: "丁一", for: 70 }],
+  });
+});
+
+it("empties a field that the corrected form no longer asks for", () => {
+  expect(changedValues(fields, filing, form, { term: "standing" })).toEqual({ term: "standing", end: null });
+});
+
+const plain: Preview = {
+  ok: true,
+  findings: [],
+  changes: [],
+  confirmers: [],
+  goes_back: false,
+  again: [],
+  notices: [],
+  reissued: [],
+};
+const street = { holder: { unit: "01", unit_name: "梧桐里街道", role_name: "负责人" }, why: "" };
+
+it("says on the button who confirms", () => {
+  expect(submitLabel(plain)).toBe("更正");
+  expect(submitLabel({ ...plain, confirmers: [street] })).toBe("提交更正，送梧桐里街道的负责人确认");
+  expect(submitLabel({ ...plain, confirmers: [street, street] })).toBe("提交更正，送梧桐里街道的负责人等 2 方确认");
+});
+
+it("wants a preview read if somebody confirms, a notice goes out or there is a warning", () => {
+  expect(hasConsequences(plain)).toBe(false);
+  expect(hasConsequences({ ...plain, confirmers: [street] })).toBe(true);
+  expect(hasConsequences({ ...plain, notices: [{ title: "更正公告", body: [] }] })).toBe(true);
+  expect(hasConsequences({ ...plain, findings: [{ level: "warn", code: "", message: "" }] })).toBe(true);
+});

@@ -1,0 +1,71 @@
+import type { Filing, FormData } from "../../api/types";
+import { isAsked, isSameValue, linesOf, sectionsOf } from "../../lib/form";
+import { postTitle } from "../../lib/names";
+import type { CorrectableField, Preview } from "./api";
+
+/** A field that can be chosen, with its present value as text. */
+export interface Choice extends CorrectableField {
+  text: string;
+}
+
+/** Whether the form asks for a field, given its other values. Unlike in a task, it does not matter which stage asks. */
+const applies = (field: string, form: FormData, { ui }: Filing) => isAsked(field, form, { when: ui.when });
+
+/**
+ * Groups the fields by the step at which they were entered, and keeps those in whose step, title or value every word of a search occurs.
+ * Steps with fields that the user may correct come first. Within a step, filled fields come first, in the order of the form.
+ */
+export function groupChoices(
+  fields: CorrectableField[],
+  filing: Filing,
+  form: FormData,
+  search: string,
+  unitName: (code: string) => string,
+): { step: string; choices: Choice[] }[] {
+  const words = search.toLowerCase().split(/\s+/);
+  const order = sectionsOf(filing.schema, filing.ui).flatMap((s) => s.fields);
+  const isFound = (c: Choice) => {
+    const text = `${c.step} ${c.title} ${c.text} ${c.text.replaceAll(",", "")}`.toLowerCase();
+    return words.every((word) => text.includes(word));
+  };
+  const choices = linesOf(order, filing.schema, filing.ui, filing.form, unitName)
+    .flatMap(({ field, text }) => fields.filter((f) => f.field === field).map((f) => ({ ...f, text })))
+    .filter((c) => (c.text || applies(c.field, form, filing)) && isFound(c))
+    .sort((a, b) => Number(!a.text) - Number(!b.text));
+  const isOwn = (group: { choices: Choice[] }) => Number(group.choices.some((c) => c.allowed));
+  return [...new Set(fields.map((f) => f.step))]
+    .map((step) => ({ step, choices: choices.filter((c) => c.step === step) }))
+    .filter((group) => group.choices.length > 0)
+    .sort((a, b) => isOwn(b) - isOwn(a));
+}
+
+/**
+ * Returns the values to send: those of `typed` that differ from the form `before`, with null for an emptied field. A field that the form
+ * no longer asks for is emptied too, as it would be in a new form.
+ */
+export function changedValues(fields: CorrectableField[], filing: Filing, before: FormData, typed: FormData): FormData {
+  const after = { ...before, ...typed };
+  const values: FormData = {};
+  for (const { field, allowed } of fields) {
+    const lapses = allowed && applies(field, before, filing) && !applies(field, after, filing);
+    const value = lapses ? undefined : after[field];
+    if (!isSameValue(before[field], value)) {
+      values[field] = value ?? null;
+    }
+  }
+  return values;
+}
+
+/** Whether a preview says anything that the user should read before the correction is sent. */
+export function hasConsequences(p: Preview): boolean {
+  return p.confirmers.length + p.notices.length > 0 || p.goes_back || p.findings.some((f) => f.level !== "ok");
+}
+
+/** Returns the words of the button that sends a correction. */
+export function submitLabel(preview: Preview | undefined): string {
+  const [first, ...others] = preview?.ok ? preview.confirmers : [];
+  if (!first) {
+    return "更正";
+  }
+  return `提交更正，送${postTitle(first.holder)}${others.length > 0 ? `等 ${others.length + 1} 方` : ""}确认`;
+}

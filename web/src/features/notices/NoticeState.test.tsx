@@ -1,0 +1,24 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { renderToStaticMarkup } from "react-dom/server";
+import { MemoryRouter } from "react-router";
+import { expect, it } from "vitest";
+import type { Me, Notice } from "../../api/types";
+import { MeContext } from "../../app/session";
+import { NoticeState } from "./NoticeState";
+
+const state = (notice: Partial<Notice>) =>
+  renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <MemoryRouter>
+        <MeContext.Provider value={{ now: "2026-12-01T09:00:00+08:00" } as Me}>
+          <NoticeState notice={notice as Notice} />
+        </MeContext.Provider>
+      </MemoryRouter>
+    </QueryClientProvider>,
+  );
+
+it("links a corrected notice and its correction to each other", () => {
+  expect(state({ corrected_by: ["A.n9"] })).toMatch(/已更正.*href="\/notices\/A.n9"/);
+  expect(state({ corrects: "A.n4" })).toMatch(/href="\/notices\/A.n4".*看原公告/);
+  expect(state({})).not.toContain("更正");
+});

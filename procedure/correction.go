@@ -63,6 +63,11 @@ type PendingCorrection struct {
 	Holds  bool     `json:"holds,omitempty" doc:"the other tasks of the case cannot be answered meanwhile"`
 }
 
+// IsHolding reports whether the tasks of a stage wait for the correction. p may be nil.
+func (p *PendingCorrection) IsHolding(stage string) bool {
+	return p != nil && p.Holds && stage != ConfirmationStage
+}
+
 // Corrected is the payload of CaseCorrected. The event's Fields are the corrected form, which is the current one from then on.
 type Corrected struct {
 	CorrectedFields
@@ -75,7 +80,9 @@ type Corrected struct {
 // Abandoned is the payload of CorrectionDropped.
 type Abandoned struct {
 	Proposal int64 `json:"proposal"`
-	Refused  bool  `json:"refused,omitempty"` // by a confirmer; otherwise its proposer has withdrawn it
+	Refused  bool  `json:"refused,omitempty"` // by a confirmer
+	// CaseEnded: the case has ended early. If neither is set, the proposer has withdrawn it.
+	CaseEnded bool `json:"case_ended,omitempty"`
 }
 
 // ConfirmationStage is the name of the stage in which a correction is confirmed, and NoticeOfCorrection the code of a correction notice.
@@ -133,10 +140,18 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 
 // checkNotHeld refuses to answer t while a correction waits that will send the case back.
 func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
-	if p := d.Correction; p != nil && p.Holds && t.Stage.Name != ConfirmationStage {
+	if p := d.Correction; p.IsHolding(t.Stage.Name) {
 		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, quoteTitles(p.Titles))
 	}
 	return nil
+}
+
+// WhyNotConfirmed is the reason with which the open confirmations of a refused or withdrawn correction are closed.
+const WhyNotConfirmed = "这次更正不再办理"
+
+// AssessmentOutdated returns the refusal of a correction, or of its confirmation, if the case has moved on since it was assessed.
+func AssessmentOutdated() *Error {
+	return Conflictf("form.stale", "办件刚刚有了变化，请核对后再提交一次。")
 }
 
 // CannotGoBack returns the refusal of a correction that changes a part of the path which cannot be repeated. instead names the remedy.
@@ -174,6 +189,9 @@ func describeCorrection(e Event, p Corrected) string {
 func describeAbandoned(e Event, p Abandoned) string {
 	if p.Refused {
 		return "更正没有得到确认，内容不变。"
+	}
+	if p.CaseEnded {
+		return "办件结束，等待确认的更正没有生效。仍须更正的，可以重新提出。"
 	}
 	return actorPrefix(e) + "撤回更正，内容不变。"
 }

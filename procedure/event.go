@@ -62,7 +62,7 @@ const (
 	CallEnded       EventType = "call.ended"       // a call to another system has arrived, or its first attempts have failed
 
 	CorrectionProposed EventType = "correction.proposed" // it waits for its confirmation
-	CorrectionDropped  EventType = "correction.dropped"  // it was refused or withdrawn
+	CorrectionDropped  EventType = "correction.dropped"  // it was refused or withdrawn, or the case has ended early
 	CaseCorrected      EventType = "case.corrected"      // 更正
 
 	ObjectionRaised   EventType = "objection.raised"   // 提出异议

@@ -13,7 +13,8 @@ func allTypes() []EventType {
 	return []EventType{CaseStarted, CasePhased, CaseClosed, CaseCopied, CaseComplained, AmendmentOpened, CaseSuspended, CaseContinued, StageEntered, StageLeft, ClockStarted, ClockPaused, ClockResumed, ClockRedated,
 		ClockStopped, TaskOpened, TaskUnmanned, TaskRead, TaskReminded, TaskUrged, TaskMoved, TaskBlocked, TaskUnblocked,
 		TaskRedated, TaskAnswered, TaskReopened, TaskClosed, WaitOpened, WaitClosed, NoticePosted, NoticePlaced, ListPublished, ReceiptIssued,
-		ChildOpened, ChildRefused, ChildEnded, BallotCounted, RegisterEntered, ObjectionRaised, ObjectionAnswered, LetterIssued, CaseJoined, CaseMigrated, CallEnded}
+		ChildOpened, ChildRefused, ChildEnded, BallotCounted, RegisterEntered, ObjectionRaised, ObjectionAnswered, LetterIssued, CaseJoined, CaseMigrated, CallEnded,
+		CorrectionProposed, CorrectionDropped, CaseCorrected}
 }
 
 func TestEveryEventHasWords(t *testing.T) {

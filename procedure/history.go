@@ -134,6 +134,12 @@ func decodePayload(e Event) (any, error) {
 	return nil, nil
 }
 
+// IsOfCorrection reports whether the event is a step of a correction's confirmation, or a correction notice.
+func (e Event) IsOfCorrection() bool {
+	payload, _ := decodePayload(e) // one that cannot be decoded is neither
+	return isOfCorrection(payload)
+}
+
 // isOfCorrection reports whether a payload is that of a correction's confirmation or notice, which are no steps of the procedure.
 func isOfCorrection(payload any) bool {
 	switch p := payload.(type) {

@@ -28,16 +28,30 @@ var allowedWhileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, Act
 // checkCaseActive refuses a command if the case has ended, or is suspended and the action is not allowed then.
 func (d Snapshot) checkCaseActive(c Command) *Error {
 	if !d.State.Open() {
-		// Why the task was closed is more useful to the user than that the case has ended.
-		if t := d.findTask(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
-			return t.errClosed(c.Actor)
-		}
-		return CaseOver()
+		return d.checkEndedCase(c)
 	}
 	if d.Still != nil && !slices.Contains(allowedWhileSuspended, c.Action) {
 		return CaseIsSuspended(d.Still.By)
 	}
 	return nil
+}
+
+// allowedAfterEnd are the actions on a task that confirms the correction of a closed case.
+var allowedAfterEnd = []Action{ActAnswer, ActTransfer, ActUrge, ActRead, ActEscalate}
+
+// checkEndedCase refuses a command to a case that has ended, unless it belongs to a correction.
+func (d Snapshot) checkEndedCase(c Command) *Error {
+	t := d.findTask(c.Task)
+	switch {
+	case t != nil && !t.Live && c.Action != ActTakeBack: // why the task was closed is more useful than that the case has ended
+		return t.errClosed(c.Actor)
+	case !d.EndRecorded:
+	case c.Action == ActCorrect, c.Action == ActDropCorrection:
+		return nil
+	case t != nil && t.Live && t.Stage.Name == ConfirmationStage && slices.Contains(allowedAfterEnd, c.Action):
+		return nil
+	}
+	return CaseOver()
 }
 
 // Posts returns the roles that may perform an action without holding the task; nil if it needs no role. A role "" means that nobody may.

@@ -50,6 +50,22 @@ func (h Holder) Post() string {
 	return h.UnitName + "的" + h.PostTitle()
 }
 
+// Unmanned returns the payload of TaskUnmanned for a task of h. recused is set if that is why nobody can act.
+func Unmanned(task string, h Holder, recused *Recused) Tasked {
+	p := Tasked{Task: task, Recused: recused != nil}
+	switch {
+	case recused != nil:
+		p.Text = recused.Text() + "，上级也没有人能接办"
+	case h.IsMissing():
+		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
+	case h.User != "":
+		p.Text = h.Title() + "的账号已停用或已没有岗位"
+	default:
+		p.Text = fmt.Sprintf("%s的%s岗位空缺或账号停用", h.UnitName, h.RoleName)
+	}
+	return p
+}
+
 // Seating decides who acts on one stage of one case on a civil day.
 type Seating struct {
 	Staffing  Staffing

@@ -28,6 +28,8 @@ type Snapshot struct {
 	Joined  bool
 	Figures map[string]int64 // the figures that the case has pinned
 	Units   []string         // the units that have a part in the case; nil: not known
+	// EndRecorded is set if the case has ended and that is on record. It then takes corrections, without its workflow.
+	EndRecorded bool
 	// Correction waits for its confirmation; nil: none does.
 	Correction *PendingCorrection
 	// Objections is the state of the objections to the case's notices.

@@ -85,7 +85,7 @@ func scanTaskWithFilingUnit(rows *sql.Rows) (t filedTask, err error) {
 	return t, err
 }
 
-// withCase is a wait or a clock with its case.
+// withCase is a wait, a clock or a task with its case.
 type withCase[V any] struct {
 	value V
 	kase  record.Case
@@ -266,7 +266,8 @@ func (l *itemList) addSuspensions(ctx context.Context) error {
 	return nil
 }
 
-// finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a vacant post.
+// finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a vacant post,
+// or if a pending correction holds their task.
 func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	if len(l.items) == 0 {
 		return nil, nil
@@ -282,6 +283,11 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, stuckKinds[record.FocusFault]...)
 	rows, err := db.Gather(l.reader.db.Read(ctx), "the cases of incidents", scan, `SELECT incidents.kind, held.case_number, held.task FROM incidents
 		JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`, kinds)
+	if err != nil {
+		return nil, err
+	}
+	correcting, err := db.Column[string](l.reader.db.Read(ctx).Table(casesTable).Where(`open = TRUE AND body LIKE '%"holds":true%'`),
+		"number", "the cases that a correction holds")
 	if err != nil {
 		return nil, err
 	}
@@ -302,6 +308,8 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 		switch {
 		case failed[item.Case]:
 			l.items[i].Obstacle = awaited.Failure
+		case item.Task != "" && item.Stage != procedure.ConfirmationStage && slices.Contains(correcting, item.Case):
+			l.items[i].Obstacle = awaited.Correction
 		case item.Task != "" && vacant[item.Task] && !late[item.Task]:
 			l.items[i].Obstacle = awaited.Vacancy
 		}

@@ -72,7 +72,7 @@ func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseSt
 }
 
 // OpenDesks returns the open cases, each with its open tasks and with all tasks that were assigned to the district itself because
-// no unit had the post. It leaves out cases that have neither.
+// no unit had the post. It leaves out cases that have neither, and adds the closed cases whose correction waits for its confirmation.
 func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	cases, err := db.Gather(r.db.Read(ctx), "open cases", db.ScanBody[record.Case], `SELECT body FROM cases WHERE open = TRUE ORDER BY number`)
 	if err != nil {
@@ -83,7 +83,18 @@ func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	if err != nil {
 		return nil, err
 	}
+	confirmations, err := db.Gather(r.db.Read(ctx), "tasks of closed cases", scanWithCase[record.Task], `SELECT tasks.body, cases.body
+		FROM tasks CROSS JOIN cases WHERE tasks.open = TRUE AND cases.number = tasks.case_number AND NOT cases.open`)
+	if err != nil {
+		return nil, err
+	}
 	of := map[string][]record.Task{}
+	for _, t := range confirmations {
+		if len(of[t.kase.Number]) == 0 {
+			cases = append(cases, t.kase)
+		}
+		of[t.kase.Number] = append(of[t.kase.Number], t.value)
+	}
 	for _, t := range tasks {
 		of[t.Case] = append(of[t.Case], t)
 	}

@@ -51,12 +51,16 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 
 // readableNotices selects the notices that a scope may read today. Most are public. A definition's notice that takes objections or whose
 // case has private fields names people: after its periods, or if it takes objections and the case has closed, the scope must see the case.
+// A correction notice quotes the notice that lists it, and is readable as long as that is.
 func readableNotices(s record.Scope, today string) condition {
 	return either([]condition{
-		where("until_day = '' AND objections_day = ''"),
-		where(`NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
-			AND (objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
-			AND (until_day < ? AND objections_day < ? OR objections_day <> '' AND NOT cases.open))`, today, today),
+		where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE '%"corrects":%'`),
+		where(`NOT EXISTS (SELECT 1 FROM cases CROSS JOIN notices AS shown
+			WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
+			AND shown.case_number = notices.case_number AND (shown.until_day <> '' OR shown.objections_day <> '')
+			AND (shown.id = notices.id OR shown.body LIKE '%"corrected_by":%"' || notices.id || '"%')
+			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
+			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`, today, today),
 		visibleTo(s, noticesTable, "case_number"),
 	})
 }

@@ -80,7 +80,7 @@ func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
 
 // caseState returns f's case, procedure and loaded tasks after e, for progress messages. If e changes phase or closes, it loads all tasks.
 func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
-	state := notify.CaseState{Case: f.c.Case}
+	state := notify.CaseState{Case: f.c.Case, Settled: f.proposed}
 	p, err := r.procedureOf(tx, f.c)
 	if err != nil {
 		return state, err

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -72,6 +73,41 @@ func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, 
 		return nil, err
 	}
 	return procedure.FormBefore(procedure.Restate(events), p.Replaces), nil
+}
+
+// keepErasedKey copies the digest of the key field into values from the entry that p replaces, if that field has been erased since.
+// Without it the entry would leave its row.
+func (s *Store) keepErasedKey(tx *gorm.DB, number string, p procedure.Registered, values map[string]json.RawMessage) error {
+	if p.Replaces == 0 || p.KeyField == "" {
+		return nil
+	}
+	key, err := s.loadPrivateKey(tx, number)
+	if err != nil || key == nil || key.lock != nil || !slices.Contains(key.fields, p.KeyField) {
+		return err
+	}
+	entries, err := readEarlierEvents(tx, number, nil, procedure.RegisterEntered)
+	for _, e := range entries {
+		var earlier procedure.Registered
+		var written map[string]json.RawMessage
+		readable := json.Unmarshal(e.Data, &earlier) == nil && json.Unmarshal(e.Fields, &written) == nil
+		if readable && cmp.Or(earlier.Replaces, e.Seq) == p.Replaces && written[keyMember] != nil {
+			values[keyMember] = written[keyMember]
+		}
+	}
+	return err
+}
+
+// authorOfForm returns who has written the form that e carries. For a confirmed correction that is its proposer.
+func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
+	var p procedure.Corrected
+	if e.Type != procedure.CaseCorrected || json.Unmarshal(e.Data, &p) != nil || p.Proposal == 0 {
+		return e.Actor, nil
+	}
+	proposals, err := db.List(tx.Where("case_number = ? AND seq = ?", e.Case, p.Proposal), "the proposal", eventRow.event)
+	if len(proposals) == 0 {
+		return e.Actor, err
+	}
+	return proposals[0].Actor, nil
 }
 
 func foldCorrectionProposed(f *fold, e procedure.Event, p procedure.Proposal) error {

@@ -143,10 +143,14 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 		if err := json.Unmarshal(e.Data, &answer); err != nil {
 			return fmt.Errorf("read the correction: %w", err)
 		}
+		by, err := authorOfForm(r.db.Read(ctx), e)
+		if err != nil {
+			return err
+		}
 		f.Form, f.FormHash = form, db.Hash(form)
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
-			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: e.Actor.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,
+			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: by.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,
 			Correction: e.Type == procedure.CaseCorrected,
 		})
 	}

@@ -29,7 +29,8 @@ type fold struct {
 	spells    map[string]durationRow
 	outbox    *outbox // nil in a rebuild, which sends no messages
 
-	holdersReset bool // holders replace those that are stored
+	holdersReset bool                         // holders replace those that are stored
+	proposed     *procedure.PendingCorrection // the one that was pending before the current event
 }
 
 // newFold returns a fold that starts from the stored projections of a case.
@@ -134,13 +135,18 @@ func (f *fold) apply(events []procedure.Event) error {
 		if f.c.Number == "" && e.Type != procedure.CaseStarted {
 			return db.Invalid(CodeEvent, "记录须以 %s 开始，而第 %d 项是 %s", procedure.CaseStarted, e.Seq, e.Type)
 		}
+		wasClosed := f.c.ClosedAt != nil
+		f.proposed = f.c.Correction
 		if err := h(f, e); err != nil {
 			return err
 		}
 		if err := f.outbox.addMessagesOf(f, e); err != nil {
 			return err
 		}
-		f.c.Seq, f.c.ChangedAt = e.Seq, db.Clean(e.At)
+		f.c.Seq = e.Seq
+		if !wasClosed { // reports and retention periods take the last change of a closed case for its end
+			f.c.ChangedAt = db.Clean(e.At)
+		}
 	}
 	if f.tasks.isDirty() || f.deadlines.isDirty() {
 		return f.summarize()
@@ -158,7 +164,8 @@ func (f *fold) summarize() error {
 	}
 	var open []*item[taskDoc]
 	for _, it := range tasks {
-		if it.value.Unfinished() {
+		afterEnd := c.ClosedAt != nil && it.value.Stage == procedure.ConfirmationStage // lists show such a case as closed
+		if it.value.Unfinished() && !afterEnd {
 			open = append(open, it)
 		}
 	}

@@ -73,6 +73,8 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 			return err
 		}
 		values[keyMember] = digest(number)
+	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
+		return err
 	}
 	e.Fields, err = json.Marshal(values)
 	return err

@@ -96,7 +96,11 @@ func (f *fold) putSpell(row durationRow) {
 }
 
 // putTaskSpell collects the duration row of a task that has ended. A reopened task's row gets no end, so that reports skip it.
+// The confirmation of a correction gets no row: it is no step of the procedure, and must not change the reports on a closed case.
 func (f *fold) putTaskSpell(t *taskDoc) {
+	if t.Stage == procedure.ConfirmationStage {
+		return
+	}
 	row := durationRow{
 		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
 		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,

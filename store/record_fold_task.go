@@ -242,6 +242,9 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 		f.c.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
 	t.Disputed = disputedFields(e.Fields)
+	if pending := f.c.Correction; pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
+		pending.Holds = true
+	}
 	f.putTaskSpell(t)
 	if p.Amends != nil {
 		if err := f.applyNewForm(e, *p.Amends); err != nil {

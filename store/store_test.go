@@ -119,6 +119,9 @@ func TestEveryEventIsFolded(t *testing.T) {
 	for _, e := range storetest.Full("N").Events {
 		used[e.Type] = true
 	}
+	for _, kind := range correctionEvents { // they need stored commands
+		used[kind] = true
+	}
 	declared := declaredEvents(t)
 	require.Greater(t, len(declared), 20)
 	require.Equal(t, declared, handled)

@@ -359,6 +359,9 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	for _, t := range c.liveTasks() {
 		c.dropTask(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
 	}
+	if p := c.correction.pending; p != nil && !p.withdrawn {
+		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+	}
 	for _, k := range c.clocks {
 		c.stopClock(ctx, k)
 	}

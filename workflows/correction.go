@@ -67,7 +67,7 @@ func (c Case) checkAssessment(cmd procedure.Command) error {
 	switch a := cmd.Correction; {
 	case a == nil:
 	case a.Base < c.correction.lastMove:
-		return procedure.Conflictf("form.stale", "办件刚刚有了变化，请核对后再提交一次。")
+		return procedure.AssessmentOutdated()
 	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil:
 		return procedure.CannotGoBack("")
 	}
@@ -167,7 +167,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 		stage.Options = slices.DeleteFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == procedure.Reconsider })
 	}
 	answer := c.Decide(stage, toPeople([]procedure.Holder{who.Holder}), inSeries(""), About(who.Why),
-		Until(func() bool { return p.refused || p.withdrawn }), withCloseReason("这次更正不再办理"))
+		Until(func() bool { return p.refused || p.withdrawn }), withCloseReason(procedure.WhyNotConfirmed))
 	switch answer {
 	case procedure.Object:
 		p.refused = true

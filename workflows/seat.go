@@ -70,18 +70,9 @@ func (c Case) openSeatTask(r *round, s assignment, command string) {
 
 // markUnmanned records that no user can act on a task, and why: its post is vacant or missing, or its holders are recused.
 func (c Case) markUnmanned(t *task, recused *procedure.Recused, command string) {
-	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
-	switch h := t.holder; {
-	case recused != nil:
-		p.Text = recused.Text() + "，上级也没有人能接办"
-	case h.IsMissing() && (t.round.hasQuorumRule() || t.round.stage.Seat.Everyone):
-		p.Text = fmt.Sprintf("担任%s的人不够，任命以后待办自动送达", h.Role.Title())
-	case h.IsMissing():
-		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
-	case h.User != "":
-		p.Text = h.Title() + "的账号已停用或已没有岗位"
-	default:
-		p.Text = fmt.Sprintf("%s的%s岗位空缺或账号停用", h.UnitName, h.RoleName)
+	p := procedure.Unmanned(t.id, t.holder, recused)
+	if recused == nil && t.holder.IsMissing() && (t.round.hasQuorumRule() || t.round.stage.Seat.Everyone) {
+		p.Text = fmt.Sprintf("担任%s的人不够，任命以后待办自动送达", t.holder.Role.Title())
 	}
 	t.unmanned = true
 	c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, command, p)

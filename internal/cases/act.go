@@ -23,6 +23,7 @@ type input struct {
 	noticeTexts     map[string]procedure.NoticeRecord // of a correction
 	fields          json.RawMessage
 	form            json.RawMessage // as typed; stored only in a draft
+	assessed        bool            // fields is the whole form of a correction, which the user may not read
 }
 
 // Prepared is a validated action with the command to store for it.

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // ArchivePart is a section of a case's archive (档案): the documents of one phase of the case.
@@ -84,7 +85,7 @@ func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) erro
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				return []byte(n.Title + "\n\n" + s.displayedNotice(m.proc, n).Text + "\n"), nil
+				return []byte(n.Title + "\n\n" + blocks.Text(n.CorrectionNote(), s.displayedNotice(m.proc, n).Text).String() + "\n"), nil
 			}})
 	}
 	return err

@@ -58,6 +58,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 // addTo puts the assessment and the corrected form into a prepared command.
 func (i impact) addTo(a *Prepared) {
 	a.Command.Correction, a.Command.Amended = &i.Correction, &i.amended
+	a.Input.assessed = true
 	a.Input.fields, a.Input.noticeTexts, a.Input.persons = i.form, i.noticeTexts, i.persons
 }
 
@@ -71,6 +72,9 @@ func (s *Service) assessRequest(ctx context.Context, m Loaded, values json.RawMe
 		return impact{}, err
 	}
 	if err := m.requireReadable(values); err != nil {
+		return impact{}, err
+	}
+	if err := past.requireNotErased(values); err != nil {
 		return impact{}, err
 	}
 	wanted, outOfBounds, err := m.proc.WithValues(past.form, values)
@@ -104,6 +108,18 @@ func (m Loaded) requireReadable(values json.RawMessage) error {
 		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
 	}
 	return err
+}
+
+var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")
+
+// requireNotErased refuses values for private fields that have been erased: the store would drop them.
+func (p casePast) requireNotErased(values json.RawMessage) error {
+	var given map[string]json.RawMessage
+	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
+	if slices.ContainsFunc(p.erased, func(field string) bool { return given[field] != nil }) {
+		return errErased
+	}
+	return nil
 }
 
 // addReassessment assesses the pending correction again for the answer in a, if that confirms it. The case may have moved on since

@@ -145,7 +145,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 		}
 	}
 	a.is.form = a.withDerivedChanges(was, is)
-	a.persons = append(a.persons, is.check.Persons...)
+	a.persons = record.AppendOnce(a.persons, is.check.Persons...)
 	return a.noteFindings(found)
 }
 

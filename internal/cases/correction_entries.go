@@ -22,6 +22,7 @@ type casePast struct {
 	entries  []entry
 	form     json.RawMessage // in force
 	progress procedure.Progress
+	erased   []string // the private fields, once their retention period is over
 }
 
 // entry is the filing, or an answer that brought a form.
@@ -44,8 +45,14 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 	if p.intake, err = s.IntakeOf(ctx, m.proc); err != nil {
 		return p, err
 	}
-	if p.stored, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {
+	var erased bool
+	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {
 		return p, err
+	}
+	if erased {
+		if p.erased, err = m.proc.Hidden(nil); err != nil {
+			return p, err
+		}
 	}
 	p.events = procedure.Restate(p.stored)
 	p.form = procedure.FormBefore(p.events, m.Case.Seq+1)
@@ -63,17 +70,18 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 	return p, nil
 }
 
-// loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does.
-func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) ([]procedure.Event, error) {
+// loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does, and whether their
+// private fields have been erased.
+func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) (_ []procedure.Event, erased bool, _ error) {
 	events, err := s.Reader.Events(ctx, c.Number, 0, int(c.Seq))
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	filing, err := s.Reader.CaseFiling(ctx, c.Number)
 	if len(filing.Versions) > 0 {
 		filing.Form = filing.Versions[0].Form
 	}
-	return procedure.WithFiledForm(events, filing.Form), err
+	return procedure.WithFiledForm(events, filing.Form), filing.PrivateErased, err
 }
 
 // findTask returns the case's task with an id, or the zero Task.

@@ -131,6 +131,8 @@ func (p casePast) correctableFields(hidden []string) []CorrectableField {
 		_, no := p.correctorOf(e, name)
 		if final := p.intake.Corrections.FindFinal([]string{name}, nil, p.progress); final != nil {
 			no = final
+		} else if slices.Contains(p.erased, name) {
+			no = errErased
 		} else if owners := p.ownersOf(e); no != nil && len(owners) > 0 {
 			f.Owner = &owners[0]
 			f.Owner.RoleName = f.Owner.PostTitle()
@@ -239,7 +241,7 @@ func (s *Service) changesByEvent(ctx context.Context, m Loaded, events []procedu
 	if len(corrections) == 0 {
 		return nil, nil
 	}
-	stored, err := s.loadEventsWithFiledForm(ctx, m.Case)
+	stored, _, err := s.loadEventsWithFiledForm(ctx, m.Case)
 	changes := map[int64][]procedure.ChangedValue{}
 	for _, e := range corrections {
 		changes[e.Seq] = m.describeChanges(procedure.FormBefore(stored, e.Seq), e.Fields, hidden)

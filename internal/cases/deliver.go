@@ -196,7 +196,7 @@ func (s *Service) sendForUser(ctx context.Context, c record.Command, t *record.T
 		if now, err := s.Reader.Task(ctx, access.From(ctx).Scope, c.Task); err == nil {
 			t = &now
 		}
-		typed := input{Opinion: c.Opinion, files: c.Files, fields: c.Fields}
+		typed := input{Opinion: c.Opinion, files: c.Files, fields: c.TypedFields()}
 		return procedure.AsError(s.saveDraftOnRefusal(ctx, c.Case, t, typed, refusal))
 	})
 }

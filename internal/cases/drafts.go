@@ -35,7 +35,7 @@ func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.
 
 // draftCommand returns the input as the command that a draft stores, with the form as typed.
 func (w input) draftCommand() record.Command {
-	if len(w.form) > 0 {
+	if len(w.form) > 0 || w.assessed {
 		w.fields = w.form
 	}
 	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}

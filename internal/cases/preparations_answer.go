@@ -155,7 +155,9 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		return nil, err
 	}
 	p.Content.Target, p.Content.AlsoTo = checked.Command.Target, checked.Command.AlsoTo
-	p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.formAttachments)
+	if !checked.Input.assessed { // those of a correction are the proposer's
+		p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.formAttachments)
+	}
 	all, err := s.Reader.Preparations(ctx, []string{p.Unit}, t.OpenedAt)
 	if err != nil {
 		return nil, err

@@ -224,7 +224,11 @@ func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c pr
 		}
 	}
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
-	for _, stage := range m.proc.Stages {
+	stages := m.proc.Stages
+	if confirmation, _ := m.proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
+		stages = []procedure.Stage{confirmation}
+	}
+	for _, stage := range stages {
 		gets, postUnit := stage.Name == t.Stage, assignedPost(m.Tasks, t).Unit
 		if c.Action == procedure.ActAnswer {
 			named := option.To != nil && stage.Seat.Role == option.To.Role || slices.Contains(option.Then, stage.Name)

@@ -29,6 +29,8 @@ type Recorder interface {
 	WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
 	// CaseState returns the recorded state of a case, or "".
 	CaseState(ctx context.Context, number string) (procedure.CaseState, error)
+	// ApplyToClosedCase applies a command that a case takes after its workflow has ended, and refuses any other.
+	ApplyToClosedCase(ctx context.Context, c record.Command) (procedure.Receipt, error)
 }
 
 // Engine sends commands through a Temporal client and records the resulting events.
@@ -45,9 +47,13 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 // Send delivers a command to its case as a Temporal Update, waits for the result and records it. A command with a
 // filing starts the workflow first. Send is idempotent: the command's id is the update id, and the workflow
 // deduplicates it. After an error that is not a *procedure.Error the result is unknown, and the caller must retry.
+// If the case has ended, the recorder applies the command.
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	for {
 		receipt, err := e.sendOnce(ctx, c)
+		if isCaseOver(err) {
+			return e.record.ApplyToClosedCase(ctx, c)
+		}
 		if !errors.Is(err, errBetweenRuns) && !isApplicationErrorOfType(err, record.CodeContinuing) {
 			return receipt, err
 		}
@@ -57,6 +63,12 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 		case <-time.After(nextRunDelay):
 		}
 	}
+}
+
+// isCaseOver reports whether err says that the case has ended, and not that the engine has lost it.
+func isCaseOver(err error) bool {
+	refusal := procedure.AsError(err)
+	return refusal != nil && refusal.Code == procedure.CaseOver().Code && !record.AwaitsRecovery(refusal)
 }
 
 func isApplicationErrorOfType(err error, kind string) bool {

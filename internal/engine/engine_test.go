@@ -39,6 +39,10 @@ func (r *recorder) CaseState(context.Context, string) (procedure.CaseState, erro
 	return r.state, nil
 }
 
+func (r *recorder) ApplyToClosedCase(context.Context, record.Command) (procedure.Receipt, error) {
+	return procedure.Receipt{}, procedure.CaseOver()
+}
+
 func (r *recorder) WithDefinitionText(_ context.Context, f procedure.Filing) (procedure.Filing, error) {
 	return f, nil
 }

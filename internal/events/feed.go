@@ -27,6 +27,7 @@ func Kinds() []EventKind {
 		{procedure.CaseStarted, "办件发起"}, {procedure.CasePhased, "进入执行"}, {procedure.CaseClosed, "办件结束"}, {procedure.CaseSuspended, "挂起"},
 		{procedure.CaseContinued, "解除挂起"}, {procedure.CaseJoined, "并案或者取消并案"}, {procedure.TaskOpened, "待办开启"}, {procedure.TaskMoved, "待办转交"},
 		{procedure.TaskAnswered, "待办办结"}, {procedure.TaskReopened, "待办重新开启"}, {procedure.TaskClosed, "待办关闭"}, {procedure.NoticePosted, "公告发布"},
+		{procedure.CaseCorrected, "内容更正"},
 	}
 }
 

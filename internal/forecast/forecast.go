@@ -10,6 +10,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
+	"slices"
 	"time"
 
 	"go.temporal.io/sdk/interceptor"
@@ -174,8 +176,13 @@ func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) erro
 		c.Migrating = new(*c.Migrating)
 		c.Migrating.Base = 0
 	}
+	if c.Correction != nil {
+		c.Correction = new(*c.Correction)
+		c.Correction.Base = math.MaxInt64
+	}
 	reply, err := p.act(ctx, c)
-	if err == nil && c.Amended != nil {
+	corrects := slices.ContainsFunc(reply.Events, func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected && e.Command == c.ID })
+	if err == nil && c.Amended != nil && (c.Correction == nil || corrects) {
 		p.facts = c.Amended.Facts
 	}
 	p.timeline.addEvents(reply.Events...)

@@ -35,6 +35,10 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 		at, waits := p.horizon()
 		var next *task
 		for _, t := range p.timeline.openTasks() {
+			if t.Stage == procedure.ConfirmationStage { // only the server can assess what follows from it
+				p.dependsOn = t.Title
+				return nil
+			}
 			if when := p.answerTime(t); !t.blocked && !t.unused && when.Before(at) {
 				at, next = when, t
 			}

@@ -17,6 +17,8 @@ type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
 	Tasks     []record.Task // in the order in which they were opened; a long open case omits tasks that a later task repeats
+	// Settled is the correction that was pending before the event, or nil.
+	Settled *procedure.PendingCorrection
 	// Earlier reads the case's earlier events of a type.
 	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }
@@ -25,7 +27,7 @@ type CaseState struct {
 func MayBeNews(t procedure.EventType) bool {
 	switch t {
 	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed,
-		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended:
+		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended, procedure.CaseCorrected, procedure.CorrectionDropped:
 		return true
 	}
 	return false
@@ -33,7 +35,13 @@ func MayBeNews(t procedure.EventType) bool {
 
 // News returns the messages that an event causes for the applicant, the objectors and the holders of lapsed or ended tasks.
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
+	// A confirmation can refuse, but is no review of the case.
+	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool { return t.Stage == procedure.ConfirmationStage })
 	switch e.Type {
+	case procedure.CaseCorrected:
+		return s.reportCorrection(e)
+	case procedure.CorrectionDropped:
+		return s.reportDroppedCorrection(e)
 	case procedure.StageLeft:
 		return s.reportStage(e)
 	case procedure.CasePhased:

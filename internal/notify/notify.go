@@ -56,6 +56,8 @@ const (
 	Weekly   Kind = "weekly"    // 每周汇总：告知上级超期未办的事
 	Incident Kind = "incident"  // 告知运行监控、系统管理：岗位空缺、办件出错
 	VoteNews Kind = "vote_news" // 告知表决的组织者和入户的人：参与情况、要办的事
+
+	Corrected Kind = "corrected" // 告知提出更正的人、申请人和正在办理的人：更正的结果
 )
 
 // Values lists the values of the type, for the API.
@@ -64,7 +66,7 @@ func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress)
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Update, Delayed, Decided, Closed, Ended,
-		Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
+		Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
 		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
 }
 
@@ -74,7 +76,7 @@ var titles = map[Kind]string{
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
 	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
-	Ended: "执行结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控",
+	Ended: "执行结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正",
 }
 
 // Title returns the display name of the kind.

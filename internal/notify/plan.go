@@ -29,7 +29,7 @@ func DefaultRoute(k Kind) Route {
 	switch k {
 	case Red, Escalated:
 		r.SMS = SMSAlways
-	case Early, Yellow, Lapsed, Copied, Update, Delayed, Decided, Closed, Ended, Vote:
+	case Early, Yellow, Lapsed, Copied, Update, Delayed, Decided, Closed, Ended, Corrected, Vote:
 		r.SMS = SMSNever
 	}
 	return r

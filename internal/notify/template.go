@@ -115,6 +115,8 @@ var defaults = map[Kind][2]string{
 	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，请您过问的事有 {{.Remark}}：" + lineList + aboutWhat},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
 	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
+
+	Corrected: {"更正：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 }
 
 // Default returns the built-in template of a kind.

@@ -40,6 +40,14 @@ type Notice struct {
 	Former bool `json:"-"`
 }
 
+// CorrectionNote returns the sentence that heads a notice which has been corrected, or "".
+func (n Notice) CorrectionNote() string {
+	if len(n.CorrectedBy) == 0 {
+		return ""
+	}
+	return "本公告已经更正，更正的内容以《更正公告》为准。"
+}
+
 // MayObject reports whether objections are still taken on a day.
 func (n Notice) MayObject(today string) bool { return n.Objections >= today }
 

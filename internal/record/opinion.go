@@ -13,7 +13,17 @@ import (
 const OpinionKept = "您填写的意见已保存为草稿。"
 
 // HasUserInput reports whether the command has user input that a refusal would lose.
-func (c Command) HasUserInput() bool { return strings.TrimSpace(c.Opinion) != "" || len(c.Fields) > 0 }
+func (c Command) HasUserInput() bool {
+	return strings.TrimSpace(c.Opinion) != "" || len(c.TypedFields()) > 0
+}
+
+// TypedFields returns Fields, or nil if the server has put the whole form of a correction there: its sender may not read all of it.
+func (c Command) TypedFields() json.RawMessage {
+	if c.Correction != nil {
+		return nil
+	}
+	return c.Fields
+}
 
 // OpinionDraft returns an unsaved draft with the opinion, fields and files of a refused command. Its id is the same for one user and task,
 // however often the action is refused. task is the task's title, empty for an action on the case.
@@ -23,7 +33,7 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 		Task    string          `json:"task,omitempty"`
 		Opinion string          `json:"opinion"`
 		Fields  json.RawMessage `json:"fields,omitempty"`
-	}{c.Case, c.Task, c.Opinion, c.Fields})
+	}{c.Case, c.Task, c.Opinion, c.TypedFields()})
 	if err != nil {
 		return Draft{}, fmt.Errorf("opinion: %w", err)
 	}

@@ -16,6 +16,8 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
 		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},
 		Sealed:    of.SealedExecuting && k.State == procedure.Executing,
+
+		EndRecorded: !k.State.Open(),
 	}
 	var halted []string
 	for _, t := range d.Tasks {

@@ -120,6 +120,9 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 		p = a.reconstructHolders(key, r, lane, tasks, today)
 	case r.Reckon == nil && r.People:
 		candidates := [][]procedure.Holder{a.recordedAddressees(r), today.Holders, nil}
+		if len(candidates[0]) == 0 && a.hasGoneBack() { // the case asks whether a standing answer still has its holders
+			candidates = [][]procedure.Holder{today.Holders, a.lastSeated(r), nil}
+		}
 		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
 	}
 	if r.EscalateTo.Role != "" {
@@ -208,8 +211,11 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.IsSame) })
 		candidates = slices.Insert(candidates, 0, sortLikeEarlierRound(slices.Concat(kept, recorded), previous), previous, today.Holders)
 	}
+	if a.hasGoneBack() && len(today.Holders) > len(recorded) { // holders whose answers stand get no new task
+		candidates = slices.Insert(candidates, 0, today.Holders)
+	}
 	p.Holders = candidates[a.pick(key+" holders", len(candidates), true)]
-	a.seated[round] = p.Holders
+	a.seated[round], a.seated[seatKey(r)] = p.Holders, p.Holders
 
 	for i, h := range p.Holders {
 		at := slices.IndexFunc(tasks, func(t procedure.Opened) bool { return plannedHolderOf(t) == h })
@@ -283,6 +289,18 @@ func (a *attempt) wasTakenBack(stage string) bool {
 	}
 	return false
 }
+
+// hasGoneBack reports whether a correction has sent the case back in the events reproduced so far.
+func (a *attempt) hasGoneBack() bool {
+	return record.FirstPayload(a.events[:a.matched], procedure.CaseCorrected, func(p procedure.Corrected) bool { return p.GoesBack }) != nil
+}
+
+// lastSeated returns the holders of the last round of the seat that r asks for.
+func (a *attempt) lastSeated(r activities.PlanRequest) []procedure.Holder {
+	return a.seated[seatKey(r)]
+}
+
+func seatKey(r activities.PlanRequest) string { return fmt.Sprint(r.Seat, r.Target) }
 
 // recordedSuperior returns the holder to which one of the tasks was escalated, by an operator if manual and else by the clock, or nil.
 func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *procedure.Holder {

@@ -64,7 +64,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	}
 	r.visited[number] = true
 	if !wanted && last != nil && last.why == nil {
-		if e, err := r.Store.LastEvent(ctx, number); err != nil || e.Seq == last.head {
+		if e, err := r.Store.LastWorkflowEvent(ctx, number); err != nil || e.Seq == last.head {
 			return last, err
 		}
 	}
@@ -157,6 +157,9 @@ func (out *replayResult) encodeScript(script workflows.Script) (err error) {
 func (r *replayer) loadCase(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
+	}
+	if end := slices.IndexFunc(s.events, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed }); end >= 0 {
+		s.events = s.events[:end+1] // no workflow has emitted the later ones
 	}
 	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
 		return errUnrecoverable("没有这件办件的立案记录")

@@ -17,8 +17,8 @@ import (
 // Store reads the record.
 type Store interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	// LastEvent returns the zero event if the case has none.
-	LastEvent(ctx context.Context, number string) (procedure.Event, error)
+	// LastWorkflowEvent returns the last event up to the end of the case, or the zero event if it has none.
+	LastWorkflowEvent(ctx context.Context, number string) (procedure.Event, error)
 	Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
@@ -66,7 +66,7 @@ func (s *Service) Examine(ctx context.Context, number string) (record.Drift, err
 
 // compare does the work of Compare and, with whole, of Examine.
 func (s *Service) compare(ctx context.Context, number string, whole bool) (record.Drift, error) {
-	last, err := s.Store.LastEvent(ctx, number) // first: the engine has every event before the record does
+	last, err := s.Store.LastWorkflowEvent(ctx, number) // first: the engine has every event before the record does
 	if err != nil {
 		return record.InStep, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 	if closed || in.Running() && p.Recorded <= last.Seq {
 		return record.InStep, nil
 	}
-	switch last, err = s.Store.LastEvent(ctx, number); { // the case may have gone on meanwhile
+	switch last, err = s.Store.LastWorkflowEvent(ctx, number); { // the case may have gone on meanwhile
 	case err != nil || last.Type == procedure.CaseClosed || in.Running() && p.Recorded <= last.Seq:
 		return record.InStep, err
 	case in.Running():

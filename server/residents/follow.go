@@ -146,6 +146,9 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 			out.addTask(t)
 		}
 	}
+	if err := s.addCorrections(ctx, &out, desk.Case); err != nil {
+		return nil, err
+	}
 	if err := s.addNotices(ctx, &out, desk); err != nil {
 		return nil, err
 	}
@@ -198,7 +201,11 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 }
 
 // addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
+// It skips the confirmation of a correction, which is no step of the resident's matter.
 func (f *Followed) addTask(t record.Task) {
+	if t.Stage == procedure.ConfirmationStage {
+		return
+	}
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
 		who += t.Holder.Role.Title()

@@ -2,9 +2,12 @@ package residents
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 )
 
 // addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the latest step is
@@ -26,4 +29,18 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 		f.Sentence = "已公布「" + last.Title + "」，内容见下面的经过。"
 	}
 	return nil
+}
+
+// addCorrections adds a step for each correction (更正) of the case. It names the fields, and not their values.
+func (s *Service) addCorrections(ctx context.Context, f *Followed, c record.Case) error {
+	events, err := s.Cases.Reader.Events(ctx, c.Number, 0, 0)
+	for _, e := range events {
+		var p procedure.Corrected
+		if e.Type != procedure.CaseCorrected || json.Unmarshal(e.Data, &p) != nil {
+			continue
+		}
+		f.Steps = append(f.Steps, FollowedStep{At: e.At, Text: "工作人员更正了「" + strings.Join(p.Titles, "」「") + "」"})
+		slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
+	}
+	return err
 }

@@ -105,11 +105,27 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	}
 	out := DisplayedNotice{Title: k.KindName + "公示", From: n.From, Until: last.Long(), Privacy: periods.FilerNotice(personal.Objector)}
 	if s.Cases.TakesObjections(k, n) {
-		out.Title, out.Text, out.Signed = n.Title, n.Text, n.Signed
+		out.Title, out.Signed = n.Title, n.Signed
+		out.Text, err = s.textWithCorrections(ctx, n)
 	} else {
 		out.Closed = procedure.ObjectionsClosed().Message
 	}
-	return rest.Answer(out), nil
+	return rest.Answer(out), err
+}
+
+// textWithCorrections returns the text of a notice, followed by its correction notices, which have no public page of their own.
+func (s *Service) textWithCorrections(ctx context.Context, n record.Notice) (string, error) {
+	if len(n.CorrectedBy) == 0 {
+		return n.Text, nil
+	}
+	notices, err := s.Cases.Reader.CaseNotices(ctx, n.Case)
+	lines := []string{n.CorrectionNote(), n.Text}
+	for _, later := range notices {
+		if later.Corrects == n.ID {
+			lines = append(lines, later.Title, later.Text)
+		}
+	}
+	return strings.Join(lines, "\n"), err
 }
 
 // objectPublicly raises an objection to a notice without an account, and returns its tracking code.

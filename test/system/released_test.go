@@ -128,6 +128,7 @@ var filingPost = regexp.MustCompile(`(?m)("version":\d+\} \d+) [a-z._]*\]$`)
 func (w *town) continueReleased(t *testing.T, k kept) {
 	w.script = releasedStories()
 	w.script.resume(k.Stories, k.At)
+	w.correctReleased(t, k)
 	for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
 		w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
 	}
@@ -161,6 +162,51 @@ func (w *town) continueReleased(t *testing.T, k kept) {
 	file := filepath.Join(t.TempDir(), "export.ndjson")
 	require.NoError(t, os.WriteFile(file, export.Body, 0o644))
 	require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
+}
+
+// correctReleased corrects a value in a running admission of a release and, if the release has them, in a Party election that must go
+// back for it and in a closed departure. The running cases then go on as if nothing had happened.
+func (w *town) correctReleased(t *testing.T, k kept) {
+	t.Helper()
+	w.correct(t, "tjj.sun", k.Cases["joint-review"], "contact", "示例-孙更正")
+	party := k.Stories["party"]
+	if party == "" {
+		return
+	}
+	w.correct(t, shiliu.street, party, "departments", []string{"XW-ZZB", w.as(t, "jw.cao").seat.Unit})
+	w.answer(t, "jw.cao", party, "vetting", procedure.Agree, "")
+	w.answer(t, shiliu.street, party, "approve", procedure.Agree, "")
+	w.task(t, party, "meeting", "sq0102.duan")
+	w.correct(t, chaosheng.street, k.Stories["departure ended"], "proof", "辞职书（更正）")
+}
+
+// correct has a user correct a field, and everybody who is asked agree. The form must then have the value.
+func (w *town) correct(t *testing.T, login, number, field string, value any) {
+	t.Helper()
+	w.as(t, login).post(t, "/cases/"+number+"/corrections", fields{"values": fields{field: value}, "reason": "录入时写错了。"}, nil)
+	for _, task := range w.look(t, number).Tasks {
+		if task.Stage == procedure.ConfirmationStage && task.Unfinished() {
+			w.answer(t, loginOf(t, task.Holder), number, task.Stage, procedure.Agree, "")
+		}
+	}
+	var d struct {
+		Filing struct{ Form map[string]json.RawMessage }
+	}
+	w.as(t, login).get(t, "/cases/"+number, &d)
+	require.JSONEq(t, string(mustJSON(t, value)), string(d.Filing.Form[field]))
+	w.requireWhole(t, number)
+}
+
+// loginOf returns a person of the demo whose first post is h.
+func loginOf(t *testing.T, h procedure.Holder) string {
+	t.Helper()
+	for _, p := range demo.People() {
+		if len(p.Posts) > 0 && p.Posts[0].Unit == h.Unit && p.Posts[0].Role == h.Role {
+			return p.Login
+		}
+	}
+	t.Fatalf("nobody is %s", h.Post())
+	return ""
 }
 
 // openKept unpacks what a release has left. Its folder data has the time at which it was kept.

@@ -33,6 +33,8 @@ const (
 	Suspended Obstacle = "suspended"
 	Vacancy   Obstacle = "vacancy" // nobody holds the post, and that was found before the item was late
 	Failure   Obstacle = "failure" // a technical failure has stopped the case
+	// Correction: the task waits for the confirmation of a correction that will send the case back.
+	Correction Obstacle = "correction"
 )
 
 // Item is one thing that an open case waits for.

@@ -67,7 +67,7 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
 	s = Sheet{Series: blocks.RemoveDigitSpaces(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
-	for _, b := range n.Body.Layout() {
+	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body).Layout() {
 		var p Part
 		switch {
 		case b.Kind == blocks.KindHeading:

@@ -5,6 +5,7 @@ package resultcheck
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -87,8 +88,9 @@ func formAt[T any](c *checker, upTo entry) (f T) {
 	return f
 }
 
-// Check returns what is wrong with the result of a case.
+// Check returns what is wrong with the result of a case. It judges by the corrected values.
 func Check(kase Case) ([]Finding, error) {
+	kase.Events = slices.DeleteFunc(slices.Clone(procedure.Restate(kase.Events)), procedure.Event.IsOfCorrection)
 	c := &checker{Case: kase}
 	for _, e := range kase.Events {
 		x := entry{Event: e}
@@ -104,6 +106,7 @@ func Check(kase Case) ([]Finding, error) {
 	}
 	c.checkSelfApproval()
 	c.checkEnding()
+	general := len(c.findings)
 	switch c.entries[0].Filing.Kind {
 	case "election", "by-election":
 		c.checkSeats()
@@ -114,7 +117,22 @@ func Check(kase Case) ([]Finding, error) {
 	case "purchase":
 		c.checkPurchase()
 	}
-	return c.findings, c.err
+	return append(c.findings[:general], slices.DeleteFunc(c.findings[general:], c.isSuperseded)...), c.err
+}
+
+// isSuperseded reports whether a finding is about an answer after which a correction has sent the case back, and which has been given
+// again since, or still may be.
+func (c *checker) isSuperseded(f Finding) bool {
+	at := slices.IndexFunc(c.entries, func(e entry) bool { return e.Seq == f.Seq && e.Type == procedure.TaskAnswered })
+	wentBack := slices.ContainsFunc(c.Events, func(e procedure.Event) bool {
+		var p procedure.Corrected
+		return e.Seq > f.Seq && e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &p) == nil && p.GoesBack
+	})
+	if at < 0 || !wentBack {
+		return false
+	}
+	isRepetition := func(e entry) bool { return e.Type == procedure.TaskAnswered && e.Stage == c.entries[at].Stage }
+	return c.entries[len(c.entries)-1].Type != procedure.CaseClosed || slices.ContainsFunc(c.entries[at+1:], isRepetition)
 }
 
 // checkSelfApproval reports applicants who decided on their own application, in person or through a deputy.

@@ -118,3 +118,51 @@ func TestCheck(t *testing.T) {
 		require.Equal(t, c.want, codes, name)
 	}
 }
+
+func TestCheckJudgesByTheCorrectedValues(t *testing.T) {
+	t.Parallel()
+	event := func(kind procedure.EventType, payload any, fields string) procedure.Event {
+		e := procedure.NewEvent(kind, time.Time{}, procedure.Actor{}, "", payload)
+		e.Fields = json.RawMessage(fields)
+		return e
+	}
+	answer := func(stage string, a procedure.Answer) procedure.Event {
+		return event(procedure.TaskAnswered, procedure.Answered{Stage: stage, Answer: a}, "")
+	}
+	form := func(votes string) string {
+		return `{"due":46,"secretary":"甲","votes":[{"name":"甲","for":` + votes + `}]}`
+	}
+	entered := func(votes string) procedure.Event {
+		return event(procedure.TaskAnswered, procedure.Answered{Stage: "session", Amends: &procedure.Amends{}}, form(votes))
+	}
+	corrected := func(votes string, goesBack bool) procedure.Event {
+		return event(procedure.CaseCorrected, procedure.Corrected{GoesBack: goesBack}, form(votes))
+	}
+	approved, confirmed := answer("approval", procedure.Agree), answer(procedure.ConfirmationStage, procedure.Agree)
+	closed := event(procedure.CaseClosed, procedure.Closed{}, "")
+	overfilled := event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Mandates: &procedure.Mandates{Seats: 5, Filled: 6}}}, "")
+	type events = []procedure.Event
+	for name, c := range map[string]struct {
+		events events
+		want   string
+	}{
+		"right after the correction": {events{entered("23"), approved, corrected("32", false), closed}, ""},
+		"wrong after the correction": {events{entered("32"), approved, closed, confirmed, corrected("23", false)}, "party.leader"},
+		"being decided again":        {events{entered("32"), approved, corrected("23", true)}, ""},
+		"refused the second time":    {events{entered("32"), approved, corrected("23", true), answer("approval", procedure.Object), closed}, ""},
+		"a confirmation after it":    {events{entered("32"), approved, overfilled, confirmed}, "election.seats"},
+	} {
+		started := event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: "party"}}, "")
+		all := append(events{started, answer("base", procedure.Object)}, c.events...)
+		for i := range all {
+			all[i].Seq = int64(i + 1)
+		}
+		found, err := Check(Case{Events: all})
+		require.NoError(t, err, name)
+		codes := ""
+		for _, f := range found {
+			codes += f.Code
+		}
+		require.Equal(t, c.want, codes, name)
+	}
+}

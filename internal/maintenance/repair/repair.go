@@ -186,6 +186,9 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 			c.addEvent(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
 		}
 	}
+	if p := desk.Case.Correction; p != nil {
+		c.addEvent(procedure.CorrectionDropped, procedure.SystemEngine, procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+	}
 	for _, d := range deadlines {
 		if d.State != "stopped" {
 			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})

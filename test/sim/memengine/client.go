@@ -26,6 +26,9 @@ func (e *Engine) UpdateWorkflow(_ context.Context, o client.UpdateWorkflowOption
 	r := e.runs[o.WorkflowID]
 	switch {
 	case r == nil || r.ended:
+		if o.UpdateName == procedure.ActUpdate { // a closed case takes its corrections without a workflow
+			e.changed[o.WorkflowID] = true
+		}
 		return nil, errGone
 	case r.busy:
 		return nil, fmt.Errorf("%s waits for an activity that sends it an update", o.WorkflowID)

@@ -133,7 +133,7 @@ func (e *Engine) Run(fn any, args ...any) error {
 	return r.env.GetWorkflowError()
 }
 
-// Changed lists the workflows that have run since it was asked last.
+// Changed lists the workflows that have run, or were sent a command, since it was asked last.
 func (e *Engine) Changed() []string {
 	ids := slices.Sorted(maps.Keys(e.changed))
 	clear(e.changed)

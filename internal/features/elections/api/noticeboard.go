@@ -49,6 +49,8 @@ type boardNotice struct {
 	Day    string
 	Object string // last day for objections; empty if none are accepted
 	Masked bool   // names are shortened to the surname
+	// Corrections are the anchors of the notices that correct it.
+	Corrections []string
 }
 
 // isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
@@ -143,18 +145,25 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
-		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Day: calendar.DateOf(n.From).Long()}
+		shown := boardNotice{Notice: n, Anchor: anchorOf(n.ID), Day: calendar.DateOf(n.From).Long()}
+		shown.Corrections = procedure.Map(n.CorrectedBy, anchorOf)
 		shown.Subject = cmp.Or(n.Subject, n.Title)
 		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
 			shown.Object = last.Long()
 		}
-		if n.Local {
+		switch {
+		case n.Local && n.Corrects != "": // it quotes whole sentences, in which names cannot be found
+			shown.Body = blocks.Join(n.Body[:min(1, len(n.Body))], blocks.Text("更正的内容可能涉及姓名，见社区公告栏。"))
+		case n.Local:
 			shown.Masked = maskNames(shown.Body)
 		}
 		page.Notices = append(page.Notices, shown)
 	}
 	return page
 }
+
+// anchorOf returns the place of a notice on the page.
+func anchorOf(id string) string { return id[strings.LastIndexByte(id, '.')+1:] }
 
 // maskNames masks, in place, body's name lists and all table cells below the header row, and reports whether there were any.
 func maskNames(body blocks.Body) (hid bool) {

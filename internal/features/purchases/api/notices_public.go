@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // publicNotice is a notice as anybody sees it.
@@ -38,7 +39,8 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	}
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
-		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(p.text(n), origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
+		text := blocks.Text(n.CorrectionNote(), p.text(n)).String() // the page lists the correction above it
+		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			EndsContract: p.duties[n.ID].EndsContract, Cancels: p.duties[n.ID].Cancels, Refund: p.duties[n.ID].Refund}
 		if placed, is := p.current[n.ID]; is {
 			view.Placed = &publicPlacement{placed.Medium, placed.Where, placed.Link(), placed.Day.Long()}

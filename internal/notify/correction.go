@@ -1,0 +1,62 @@
+package notify
+
+import (
+	"encoding/json"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Messages about a correction (更正) name its fields and never their values, which may be private.
+
+// reportCorrection returns the messages that a value was corrected: to the proposer, the applicant and the holders of open tasks.
+// They share their source, so a person gets only one.
+func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
+	var p procedure.Corrected
+	if err := json.Unmarshal(e.Data, &p); err != nil {
+		return nil, err
+	}
+	m := newMessage(e, s.Case)
+	m.Kind, m.Except = Corrected, []string{e.Actor.User}
+	m.Remark = "「" + strings.Join(p.Titles, "」「") + "」已经更正"
+	if p.GoesBack {
+		m.Remark += "，受影响的环节重新办理"
+	}
+	list := append(s.toProposer(m), toApplicant(m, s.Case)...)
+	for _, t := range s.Tasks {
+		if t.Unfinished() && t.Holder.Role != procedure.Service && !t.Holder.IsMissing() {
+			m.To = t.Holder
+			list = append(list, m)
+		}
+	}
+	return list, nil
+}
+
+// reportDroppedCorrection returns the message to the proposer of a correction that is not made, unless the proposer has withdrawn it.
+func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error) {
+	var p procedure.Abandoned
+	if err := json.Unmarshal(e.Data, &p); err != nil || s.Settled == nil {
+		return nil, err
+	}
+	why := "已由" + e.Actor.Title() + "撤回"
+	switch {
+	case p.Refused:
+		why = "没有得到确认，理由见办件"
+	case p.CaseEnded:
+		why = "因办件结束而没有生效。仍须更正的，请重新提出"
+	}
+	m := newMessage(e, s.Case)
+	m.Kind, m.Except = Corrected, []string{e.Actor.User}
+	m.Remark = "您对「" + strings.Join(s.Settled.Titles, "」「") + "」的更正" + why
+	return s.toProposer(m), nil
+}
+
+// toProposer returns a copy of m for the person who proposed the correction that the event settles, or nil if nobody had to confirm.
+func (s CaseState) toProposer(m Message) []Message {
+	if s.Settled == nil {
+		return nil
+	}
+	by := s.Settled.By
+	m.To, m.FiledAs = procedure.Holder{Unit: by.Unit, User: by.User, UserName: by.Name}, by.Role
+	return []Message{m}
+}

@@ -1,0 +1,193 @@
+package store_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/store/storetest"
+)
+
+// correctionEvents are the kinds of event with which testClosedCaseCorrected tests the rebuild.
+var correctionEvents = []procedure.EventType{procedure.CorrectionProposed, procedure.CorrectionDropped, procedure.CaseCorrected}
+
+// closedCase is a completed case with a notice and a register entry, which both have the wrong contact.
+type closedCase struct {
+	storetest.Bundle
+	*storetest.Script
+	t      *testing.T
+	notice procedure.Posted
+}
+
+func newClosedCase(t *testing.T, b storetest.Bundle) closedCase {
+	storetest.SaveTree(t, b)
+	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"示例医院","contact":"示例-王芬"}`).Enters("结对中")
+	notice := procedure.Posted{Notice: procedure.NoticeID(s.Number, 3), Title: "结对公告", Text: "联系人：示例-王芬", From: s.Next}
+	storetest.AppendAll(t, b, s.Add(procedure.NoticePosted, procedure.SystemEngine, "", notice).Ends(procedure.Completed))
+	return closedCase{b, s, t, notice}
+}
+
+func (c closedCase) desk() record.Desk {
+	desk, err := c.CaseDesk(c.t.Context(), storetest.Everything, c.Number)
+	require.NoError(c.t, err)
+	return desk
+}
+
+// store stores a command that carries the assessment of the right contact, a year after the case has closed.
+func (c closedCase) store(id string, action procedure.Action, by procedure.Actor, change func(*record.Command)) record.Command {
+	entry := storetest.PartnersRow("结对中")
+	entry.Replaces, entry.EnteredAt = 2, c.Script.Events[1].At
+	cmd := newAnswer(id, c.Number, by, "")
+	cmd.Action, cmd.At = action, storetest.Now.AddDate(1, 0, 0)
+	cmd.Fields = json.RawMessage(`{"name":"示例医院","contact":"示例-欧阳芳"}`)
+	cmd.NoticeTexts = map[string]procedure.NoticeRecord{c.notice.Notice: {Body: blocks.Pair("现为", "示例-欧阳芳")}}
+	cmd.Correction = &procedure.Correction{
+		CorrectedFields: procedure.CorrectedFields{Fields: []string{"contact"}, Titles: []string{"联系人"}, Since: 1},
+		Base:            c.desk().Case.Seq, Confirmers: []procedure.Confirmer{{Holder: storetest.Office}},
+		Notices: []procedure.Posted{procedure.CorrectionNotice(c.notice)}, Entries: []procedure.Registered{entry},
+	}
+	if change != nil {
+		change(&cmd)
+	}
+	storetest.Submit(c.t, c.Bundle, cmd)
+	return cmd
+}
+
+func (c closedCase) apply(cmd record.Command) error {
+	_, err := c.ApplyToClosedCase(c.t.Context(), cmd)
+	return err
+}
+
+// storeAnswer stores the Officer's answer to the case's last task.
+func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Command {
+	tasks := c.desk().Tasks
+	return c.store(id, procedure.ActAnswer, storetest.Officer, func(cmd *record.Command) {
+		cmd.Task, cmd.Answer, cmd.Amended = tasks[len(tasks)-1].ID, answer, &procedure.Amended{Title: "结对共建（更正）"}
+	})
+}
+
+// A closed case takes a correction with a second person, and stays closed on its day. A rebuild gives the same projections.
+func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
+	ctx, c := t.Context(), newClosedCase(t, b)
+	before := c.desk().Case
+	storetest.Refused(t, c.apply(c.store("copy", procedure.ActCopy, storetest.Initiator, nil)), procedure.CaseOver().Code)
+	for id, outdate := range map[string]func(*record.Command){
+		"assessed before the end": func(cmd *record.Command) { cmd.Correction.Base-- },
+		"without a confirmer":     func(cmd *record.Command) { cmd.Correction.Confirmers = nil },
+	} {
+		storetest.Refused(t, c.apply(c.store(id, procedure.ActCorrect, storetest.Initiator, outdate)), "form.stale")
+	}
+
+	require.NoError(t, c.apply(c.store("first", procedure.ActCorrect, storetest.Initiator, nil)))
+	require.NoError(t, c.apply(c.storeAnswer("no", procedure.Object)))
+	require.NoError(t, c.apply(c.store("second", procedure.ActCorrect, storetest.Initiator, nil)))
+	require.Zero(t, c.desk().Case.OpenTasks)
+	desks, err := b.OpenDesks(ctx)
+	require.NoError(t, err)
+	require.Len(t, desks, 1, "the confirmation follows changes of staff")
+	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王芬"`}, rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
+
+	yes := c.storeAnswer("yes", procedure.Agree)
+	require.NoError(t, c.apply(yes))
+	after := c.desk().Case
+	again, err := b.ApplyToClosedCase(ctx, yes)
+	require.NoError(t, err)
+	require.Equal(t, after.Seq, again.Seq)
+	before.Seq, before.Title = after.Seq, "结对共建（更正）"
+	require.Equal(t, before, c.desk().Case, "state, result and the last change stay")
+
+	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-欧阳芳"`}, rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
+	filing, err := b.CaseFiling(ctx, c.Number)
+	require.NoError(t, err)
+	require.Contains(t, string(filing.Versions[0].Form), "示例-王芬")
+	require.Contains(t, string(filing.Form), "示例-欧阳芳")
+	require.Equal(t, storetest.Initiator.Title(), filing.Versions[1].By)
+	notices, err := b.CaseNotices(ctx, c.Number)
+	require.NoError(t, err)
+	require.Equal(t, []string{notices[1].ID}, notices[0].CorrectedBy)
+	require.Contains(t, notices[1].Text, "现为：示例-欧阳芳")
+	for word, want := range map[string]int{"欧阳芳": 1, "王芬": 0} {
+		found, err := b.Cases(ctx, storetest.Everything, record.CaseFilter{Text: word})
+		require.NoError(t, err)
+		require.Len(t, found.Items, want, word)
+	}
+	last, err := b.LastWorkflowEvent(ctx, c.Number)
+	require.NoError(t, err)
+	require.Equal(t, procedure.CaseClosed, last.Type)
+	verified, err := b.VerifyCase(ctx, c.Number)
+	require.NoError(t, err)
+	require.True(t, verified.IsIntact())
+
+	events, err := b.Store.Events(ctx, c.Number, 0, 0)
+	require.NoError(t, err)
+	require.Subset(t, procedure.Map(events, func(e procedure.Event) procedure.EventType { return e.Type }), correctionEvents)
+	rows := storetest.Dump(t, b, everyTable...)
+	_, err = b.Rebuild(ctx)
+	require.NoError(t, err)
+	storetest.SameDump(t, rows, storetest.Dump(t, b, everyTable...))
+}
+
+// Of several corrections that are sent at once, each of them twice, one is proposed.
+func testClosedCaseCorrectedTwiceAtOnce(t *testing.T, b storetest.Bundle) {
+	c := newClosedCase(t, b)
+	var commands []record.Command
+	for i := range 4 {
+		commands = append(commands, c.store(fmt.Sprint("proposal ", i), procedure.ActCorrect, storetest.Initiator, nil))
+	}
+	errs := storetest.Race(2*len(commands), func(i int) error { return c.apply(commands[i/2]) })
+	winners := storetest.Winners(t, errs, "correction.pending")
+	require.Len(t, winners, 2)
+	require.Equal(t, winners[0]/2, winners[1]/2)
+	require.Len(t, c.desk().Tasks, 1)
+}
+
+// The holder of a task that a correction holds is not awaited; the confirmer is.
+func testCorrectionHoldsTasks(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	s.OpenTask("review", storetest.StreetA, nil)
+	s.Add(procedure.CorrectionProposed, storetest.Initiator, "", procedure.Proposal{})
+	first := s.OpenTask(procedure.ConfirmationStage, storetest.Office, nil)
+	s.OpenTask(procedure.ConfirmationStage, storetest.StreetB, nil)
+	heldStages := func() (stages []string) {
+		storetest.AppendAll(t, b, s)
+		items, err := b.PastExpectedAt(t.Context(), storetest.Now.AddDate(0, 3, 0))
+		require.NoError(t, err)
+		require.True(t, slices.ContainsFunc(items, func(i awaited.Item) bool { return i.Stage == procedure.ConfirmationStage }))
+		for _, item := range items {
+			if item.Obstacle == awaited.Correction {
+				stages = append(stages, item.Stage)
+			}
+		}
+		return stages
+	}
+	require.Empty(t, heldStages())
+	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: first, Stage: procedure.ConfirmationStage, Answer: procedure.Reconsider})
+	require.Equal(t, []string{"review"}, heldStages())
+}
+
+// A correction notice quotes its notice, so it is public only as long as that is.
+func testCorrectionNoticeIsRestrictedLikeItsNotice(t *testing.T, b storetest.Bundle) {
+	c := newClosedCase(t, b)
+	require.NoError(t, c.apply(c.store("proposal", procedure.ActCorrect, storetest.Initiator, nil)))
+	require.NoError(t, c.apply(c.storeAnswer("yes", procedure.Agree)))
+	notices, err := b.CaseNotices(t.Context(), c.Number)
+	require.NoError(t, err)
+	isPublic := func() bool {
+		readable, err := b.MayReadNotice(t.Context(), record.Scope{{Users: []string{"stranger"}}}, notices[1].ID, "2027-09-01")
+		require.NoError(t, err)
+		return readable
+	}
+	require.True(t, isPublic())
+	storetest.Exec(t, b, "INSERT INTO definitions (kind, district, revision, draft, version, retired, proposer, proposer_name, declined)"+
+		" VALUES ('"+string(storetest.Kind)+"', 'XW', 1, '', 0, FALSE, '', '', '')")
+	storetest.Exec(t, b, "UPDATE notices SET objections_day = '2026-09-08' WHERE id = '"+notices[0].ID+"'")
+	require.False(t, isPublic())
+}

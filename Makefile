@@ -201,6 +201,11 @@ SIMTIME ?= 1h
 sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election, SEED=17 and LOSSES=10 choose
 	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0) -losses=$(or $(LOSSES),0)
 
+.PHONY: slips
+slips: need-go ## make slips in random cases and correct them, for an hour; SIMTIME, MODEL, SEED, LOSSES, FIELDS=party/votes and CORES=2 choose
+	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v $(if $(CORES),-cpu=$(CORES)) ./test/sim -run '^TestExploreSlips$$' -args -for=$(SIMTIME) \
+		-model='$(MODEL)' -seed=$(or $(SEED),0) -losses=$(or $(LOSSES),10) -fields='$(FIELDS)' -slip='$(SLIP)'
+
 FUZZTIME ?= 1m
 
 .PHONY: fuzz

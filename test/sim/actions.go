@@ -34,7 +34,8 @@ func (c *Case) useAnyAction() {
 	r.Into(&page)
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
 		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
-		return !o.Allowed || o.Action == procedure.ActAnswer || ends && !w.Chance(15)
+		isUntaped := w.tape != nil && o.Action != procedure.ActAmend
+		return !o.Allowed || o.Action == procedure.ActAnswer || isUntaped || ends && !w.Chance(15)
 	})
 	if len(offers) == 0 {
 		return
@@ -82,7 +83,10 @@ func (w *World) changeStaff(c *Case) {
 
 // housekeep runs what the product runs on a schedule.
 func (w *World) housekeep() {
-	if err := errors.Join(w.program.Reseat(context.Background()), w.engine.Run(workflows.Housekeeping)); err != nil {
+	err := w.change(func(w *World) error {
+		return errors.Join(w.program.Reseat(context.Background()), w.engine.Run(workflows.Housekeeping))
+	})
+	if err != nil {
 		w.Failf("housekeeping.failed", "", "%v", err)
 	}
 	w.Advance(w.Now())

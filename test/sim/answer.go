@@ -10,7 +10,7 @@ import (
 
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
-	return c.W.Upset(12) && c.answerInSecondPost(task) || c.tryAnswerBy(task, c.W.whoMayAnswer(task.Holder))
+	return c.W.disturbs(12) && c.answerInSecondPost(task) || c.tryAnswerBy(task, c.W.whoMayAnswer(task.Holder))
 }
 
 func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
@@ -114,11 +114,11 @@ func (c *Case) send(t *Turn) bool {
 		body["form"] = t.Form
 	}
 	maps.Copy(body, t.Body)
-	if offer.Needs.Form && c.W.Upset(5) && c.overtype(t, body) {
+	if offer.Needs.Form && c.W.disturbs(5) && c.overtype(t, body) {
 		return true
 	}
 	var prepared *preparation
-	if c.W.Upset(8) {
+	if c.W.disturbs(8) {
 		prepared = c.prepareAnswer(t, body)
 	}
 	r := c.postAnswer(t, prepared.signed(body))
@@ -127,7 +127,7 @@ func (c *Case) send(t *Turn) bool {
 	}
 	if r.OK() {
 		c.checkSigned(prepared, answerSigned)
-		if c.W.Upset(2) {
+		if c.W.disturbs(2) {
 			c.sendTwice(r)
 		}
 		return true

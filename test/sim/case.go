@@ -40,7 +40,7 @@ type Case struct {
 func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response) {
 	var prepared *preparation
 	body := Object{"kind": kind, "form": form, "files": []string{}}
-	if w.Upset(15) {
+	if w.disturbs(15) {
 		prepared = w.prepareFiling(by, body)
 	}
 	r := w.fileWithRival(by, kind, form, prepared.signed(body))

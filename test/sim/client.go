@@ -139,11 +139,13 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 		c.signIn()
 	}
 	c.api.Token = c.token
+	taped := w.tape.begin(c, q)
 	response, err := c.api.Send(context.Background(), q)
 	if err != nil {
 		w.Fatalf("sim.request", "", "%s %s: %v", q.Method, q.Path, err)
 	}
 	r := &Response{Response: response, Problem: response.Refusal(), w: w, request: q.Method + " " + q.Path}
+	w.tape.finish(taped, r)
 	r.repeat = func() *Response { return c.sendWithKey(q, summary) }
 	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(signInPaths, q.Path) { // the session has ended
 		c.signIn()

@@ -9,8 +9,6 @@ import (
 	"gongzhi/store"
 )
 
-const databaseFile = "gongzhi.db"
-
 // withDatabase calls use with a copy of an SQLite database, and removes the copy at once: a long run has thousands.
 func withDatabase(content []byte, use func(url, dir string) error) error {
 	dir, err := os.MkdirTemp("", "sim")

@@ -215,7 +215,9 @@ func (w *World) newPerson(unit string, role procedure.Role) *Actor {
 	a := w.newActor(w.newLogin(), w.PersonName(), w.successor(unit), role)
 	hash, err := passwordHash() // an account made through the API would cost a real password hash
 	if err == nil {
-		err = w.program.Store.CreateUser(context.Background(), record.User{ID: a.User, Name: a.Name}, hash)
+		err = w.change(func(w *World) error {
+			return w.program.Store.CreateUser(context.Background(), record.User{ID: a.User, Name: a.Name}, hash)
+		})
 	}
 	if err != nil {
 		w.Fatalf("sim.account", "", "%v", err)

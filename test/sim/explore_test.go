@@ -29,7 +29,7 @@ var (
 
 // explore plays a seed, and with -losses plays it again. What that changes is a finding.
 func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
-	model.Silent = IsSilentSeed(seed)
+	model.Silent, model.Corrects = IsSilentSeed(seed), IsCorrectingSeed(seed)
 	undisturbed, err := onSQLite(ctx, seed, model)
 	if *lossFlag == 0 || err != nil || len(undisturbed.Violations) > 0 {
 		return undisturbed, err

@@ -35,7 +35,7 @@ func (c *Client) tryAsLeader(method, path string, body any, summary string) {
 	official := c.signIn != nil && !slices.ContainsFunc(w.leaders, func(a *Actor) bool { return a.Client == c })
 	// The first leaders are not appointed in the middle of a unit's change, which is compared with the staff before it.
 	mayAppoint := len(w.leaders) > 0 || !strings.HasPrefix(path, "/units/")
-	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.Upset(3) && mayAppoint {
+	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.disturbs(3) && mayAppoint {
 		w.checkLeaderRefused(w.leader().send(method, path, body, summary))
 	}
 }

@@ -19,15 +19,24 @@ func (w *World) mayLoseEngine() {
 }
 
 func (w *World) loseEngine() {
+	var numbers []string
+	for _, c := range w.Cases {
+		if c.Open() {
+			numbers = append(numbers, c.Number)
+		}
+	}
+	w.recoverCases(numbers)
+}
+
+// recoverCases deletes the engine's data, and rebuilds some cases in random order.
+func (w *World) recoverCases(numbers []string) {
 	ctx := context.Background()
 	w.engine.Erase()
 	w.lost++
 	batch := w.program.Recovery.Batch(record.RepairRequest{}, false)
-	for _, i := range w.losses.Perm(len(w.Cases)) {
-		if c := w.Cases[i]; c.Open() {
-			if err := batch.Recover(ctx, c.Number); err != nil {
-				w.Fatalf("recover.failed."+string(c.Case.Kind), c.Number, "%v", err)
-			}
+	for _, i := range w.losses.Perm(len(numbers)) {
+		if err := batch.Recover(ctx, numbers[i]); err != nil {
+			w.Fatalf("recover.failed", numbers[i], "%v", err)
 		}
 	}
 	if err := batch.Finish(ctx); err != nil {

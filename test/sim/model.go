@@ -21,6 +21,8 @@ type Model struct {
 	Losses int
 	// Silent makes people stay silent at random tasks.
 	Silent bool
+	// Corrects makes people correct free texts.
+	Corrects bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
 	// Drive is called once for each case, when it is first seen. It may be nil.

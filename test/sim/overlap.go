@@ -14,7 +14,7 @@ func (c *Case) postAnswer(t *Turn, body Object) *Response {
 	var r *Response
 	post := func() { r = t.By.Post("/tasks/"+t.Task.ID+"/actions", body) }
 	applicant := slices.IndexFunc(w.Actors, func(a *Actor) bool { return a.User == c.Case.Initiator })
-	if !w.Calm && t.Done == nil && applicant >= 0 && w.overlaps.IntN(100) == 0 && c.offersWithdrawal(w.Actors[applicant]) {
+	if !w.Calm && w.tape == nil && t.Done == nil && applicant >= 0 && w.overlaps.IntN(100) == 0 && c.offersWithdrawal(w.Actors[applicant]) {
 		c.withdrawDuring(w.Actors[applicant], t.Task, post)
 	}
 	if r == nil { // no withdrawal has reached the engine

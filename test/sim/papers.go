@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
@@ -23,7 +24,7 @@ const paperInterval = 100
 func (c *Case) samplePapers() {
 	w := c.W
 	c.steps++
-	if w.Seed%3 == 1 || (w.Seed*37+c.steps)%paperInterval != 0 || len(c.Tasks) == 0 {
+	if w.Seed%3 == 1 || w.tape != nil || (w.Seed*37+c.steps)%paperInterval != 0 || len(c.Tasks) == 0 {
 		return
 	}
 	readers := append(w.whoMayAnswer(c.Tasks[w.requests%len(c.Tasks)].Holder), w.Auditor)
@@ -40,15 +41,8 @@ func (c *Case) checkPapers(by *Actor) {
 	}
 	r.Into(&own)
 	c.W.Auditor.Get("/cases/" + c.Number + "/documents").Into(&all)
-	download := func(d cases.DocumentView) *Response {
-		query := url.Values{"case": {c.Number}}
-		if d.ID != "" {
-			query.Set("id", d.ID)
-		}
-		return by.Get("/documents/" + d.Kind + "/docx?" + query.Encode())
-	}
 	for _, d := range own.Items {
-		switch r := download(d); {
+		switch r := downloadPaper(by, d); {
 		case d.At.IsZero():
 			c.W.coverage.reach(paperAwaited)
 			if !r.Says("document.not_yet") || d.WaitsFor == "" || c.hasPassed(awaitedActs[d.WaitsFor]) {
@@ -67,10 +61,18 @@ func (c *Case) checkPapers(by *Actor) {
 		if d.At.IsZero() || slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
 			continue
 		}
-		if r := download(d); r.OK() {
+		if r := downloadPaper(by, d); r.OK() {
 			c.Failf("paper.unlisted", "%s is not listed for %s, who can download it", d.Title, by.Role)
 		}
 	}
+}
+
+func downloadPaper(by *Actor, d cases.DocumentView) *Response {
+	query := url.Values{"case": {d.Case}}
+	if d.ID != "" {
+		query.Set("id", d.ID)
+	}
+	return by.Get("/documents/" + d.Kind + "/docx?" + query.Encode())
 }
 
 // hasPassed reports whether the last answer of a stage has led on, in the purchase's present round.
@@ -92,7 +94,11 @@ var (
 )
 
 // wordText returns the text of a Word file; empty: it is none.
-func wordText(file []byte) string {
+func wordText(file []byte) string { return stripTags(wordMarkup(file)) }
+
+func stripTags(markup string) string { return strings.TrimSpace(xmlTag.ReplaceAllString(markup, "")) }
+
+func wordMarkup(file []byte) string {
 	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 	if err != nil {
 		return ""
@@ -105,5 +111,5 @@ func wordText(file []byte) string {
 	if err != nil {
 		return ""
 	}
-	return string(bytes.TrimSpace(xmlTag.ReplaceAll(markup, nil)))
+	return string(markup)
 }

@@ -67,23 +67,25 @@ func (w *World) step(open []*Case) {
 	}
 	w.drawSilence(open)
 	switch {
-	case w.Upset(2):
+	case w.disturbs(2):
 		w.changeStaff(Pick(w, open))
-	case w.Upset(2):
+	case w.disturbs(2):
 		Pick(w, open).changePost()
-	case w.Upset(3):
+	case w.disturbs(3):
 		Pick(w, open).changeUnit()
-	case w.Upset(2):
+	case w.disturbs(2):
 		Pick(w, open).appointToCustomPost()
-	case w.Upset(1):
+	case w.disturbs(1):
 		Pick(w, open).showToLeader()
-	case w.Upset(2):
+	case w.disturbs(2):
 		Pick(w, open).urgeMany()
-	case w.Upset(1) && w.Chance(25):
+	case w.disturbs(1) && w.Chance(25):
 		w.replaceOfficers()
+	case w.model.Corrects && w.Upset(6):
+		Pick(w, open).correctText()
 	case w.Upset(10):
 		Pick(w, open).useAnyAction()
-	case w.Upset(4):
+	case w.disturbs(4):
 		w.Advance(w.Now().Add(time.Duration(w.Between(1, Pick(w, []int{8, 72, 240}))) * time.Hour))
 	case !w.answerOne(open):
 		w.wait(open)

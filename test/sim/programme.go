@@ -49,7 +49,7 @@ func fileProgramme(w *World) {
 	file := func() {
 		office.Post("/cases", Object{"kind": "election-programme", "form": form, "files": []string{}}).Must()
 	}
-	if !w.Upset(30) {
+	if !w.disturbs(30) {
 		file()
 		return
 	}

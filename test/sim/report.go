@@ -136,10 +136,7 @@ func (f *Finding) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s (%d times, first after %d cases): %s %s\nrepeat with: make sim MODEL=%s SEED=%d", f.Rule, f.Count, f.After, f.Case, f.Message, f.Model, f.Seed)
 	for _, step := range f.Steps[max(0, len(f.Steps)-shownSteps):] {
-		if r := []rune(step); len(r) > maxStepLen {
-			step = string(r[:maxStepLen/2]) + " … " + string(r[len(r)-maxStepLen/2:])
-		}
-		b.WriteString("\n  " + step)
+		b.WriteString("\n  " + shorten(step, maxStepLen))
 	}
 	return b.String()
 }

@@ -22,7 +22,7 @@ var rivalRefusals = map[procedure.Kind]string{
 // and must be refused as it is in turn. The rival draws no random number and takes no time, so the seed's steps stay the same.
 func (w *World) fileWithRival(by *Actor, kind procedure.Kind, form any, body Object) *Response {
 	code, ruled := rivalRefusals[kind]
-	if !ruled || w.Calm {
+	if !ruled || w.Calm || w.tape != nil {
 		return by.Post("/cases", body)
 	}
 	w.engine.OnStart = func() error {

@@ -23,21 +23,15 @@ type Result struct {
 
 // Run plays one seed with one model, on a migrated database that is empty or has only the district of that seed. Files are kept in dir.
 func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
-	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{}}
-	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)
+	w := newWorld(seed, model, models)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err := w.open(ctx, databaseURL, dir); err != nil {
 		return Result{}, fmt.Errorf("seed %d: %w", seed, err)
 	}
-	func() {
-		defer func() {
-			if p := recover(); p != nil && p != (abort{}) {
-				w.Failf("sim.panic", "", "%v\n%s", p, debug.Stack())
-			}
-		}()
+	w.guard(func() {
 		w.play()
 		w.verifyResults(ctx)
-	}()
+	})
 	records := w.records(ctx)
 	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace,
 		Records: records, Losses: w.lost}
@@ -49,6 +43,22 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 		}
 	}
 	return r, nil
+}
+
+func newWorld(seed uint64, model Model, models []Model) *World {
+	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{}}
+	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)
+	return w
+}
+
+// guard calls play, which Fatalf may end. Any other panic becomes a violation.
+func (w *World) guard(play func()) {
+	defer func() {
+		if p := recover(); p != nil && p != (abort{}) {
+			w.Failf("sim.panic", "", "%v\n%s", p, debug.Stack())
+		}
+	}()
+	play()
 }
 
 // ModelFor is the model that a seed picks, by the weights.

@@ -69,7 +69,9 @@ func (w *World) online(s *supplier) *Client {
 	hash, err := passwordHash() // registering on the page would cost a real password hash
 	if err == nil {
 		account := bidding.Supplier{ID: s.code, Code: s.code, Name: s.name, Contact: "联系人" + s.code, Phone: w.phoneOf(s), At: w.Now(), Notice: 1}
-		err = purchasestore.New(w.program.Store.Core).AddSupplier(context.Background(), account, hash)
+		err = w.change(func(w *World) error {
+			return purchasestore.New(w.program.Store.Core).AddSupplier(context.Background(), account, hash)
+		})
 	}
 	if err != nil {
 		w.Fatalf("sim.account", "", "%v", err)

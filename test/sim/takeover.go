@@ -55,7 +55,7 @@ func (w *World) tryAlone(step, number string, attempt func(k *takeover) (complet
 }
 
 // schemes reports whether somebody attempts a two-person step alone now.
-func (w *World) schemes(percent int) bool { return w.alwaysSchemes || w.Upset(percent) }
+func (w *World) schemes(percent int) bool { return w.alwaysSchemes || w.disturbs(percent) }
 
 // proposals are the ids of what waits for a second officer, without some.
 func (w *World) proposals(without ...string) (ids []string) {

@@ -57,6 +57,8 @@ type World struct {
 	lost     int
 	// silence is the task that nobody answers at present; nil: there is none.
 	silence *silence
+	// tape keeps the requests of a clean run; nil: this is none.
+	tape *tape
 }
 
 // Violation is a broken invariant.
@@ -85,15 +87,7 @@ var ballotKey = strings.Repeat("5a", 32)
 
 // open starts the program on a migrated database, and generates the district.
 func (w *World) open(ctx context.Context, databaseURL, dir string) error {
-	catalog := workflows.Catalog()
-	catalog[procedure.Interpreter] = workflows.Flow
-	find := func(f procedure.Filing) workflows.Func { return catalog[f.WorkflowType()] }
-	carriers := map[string]any{record.RecoveredWorkflow: workflows.Recovered(find)}
-	for kind, fn := range catalog {
-		carriers[string(kind)] = workflows.Journalled(fn)
-	}
-	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
-	w.engine.RunLength = runLengths[w.Seed%uint64(len(runLengths))]
+	w.startEngine(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9 * time.Hour))
 	w.overlaps = rand.New(rand.NewPCG(w.Seed, 3))
 	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.platform = newPlatform(w.Seed)
@@ -103,6 +97,18 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 		return err
 	}
 	return w.generateDistrict(ctx)
+}
+
+func (w *World) startEngine(now time.Time) {
+	catalog := workflows.Catalog()
+	catalog[procedure.Interpreter] = workflows.Flow
+	find := func(f procedure.Filing) workflows.Func { return catalog[f.WorkflowType()] }
+	carriers := map[string]any{record.RecoveredWorkflow: workflows.Recovered(find)}
+	for kind, fn := range catalog {
+		carriers[string(kind)] = workflows.Journalled(fn)
+	}
+	w.engine = memengine.New(now, carriers)
+	w.engine.RunLength = runLengths[w.Seed%uint64(len(runLengths))]
 }
 
 func (w *World) startProgram(ctx context.Context) (err error) {
@@ -115,7 +121,9 @@ func (w *World) startProgram(ctx context.Context) (err error) {
 
 func (w *World) close() error {
 	w.engine.Close()
-	w.platform.server.Close()
+	if w.platform != nil {
+		w.platform.server.Close()
+	}
 	if w.program == nil {
 		return nil
 	}
@@ -187,6 +195,9 @@ func (w *World) Chance(percent int) bool { return w.Rand.IntN(100) < percent }
 
 // Upset is Chance for lateness, mistakes and self-interest: it is never true in a calm world.
 func (w *World) Upset(percent int) bool { return !w.Calm && w.Chance(percent) }
+
+// disturbs is Upset for what a tape cannot replay: changes of staff and units, and requests that come at once or in another's name.
+func (w *World) disturbs(percent int) bool { return w.tape == nil && w.Upset(percent) }
 
 // Between is a number from lo to hi, both included.
 func (w *World) Between(lo, hi int) int { return lo + w.Rand.IntN(hi-lo+1) }

@@ -140,6 +140,9 @@ func (e *Engine) Changed() []string {
 	return ids
 }
 
+// Workflows lists the ids of all workflows since the last loss.
+func (e *Engine) Workflows() []string { return slices.Clone(e.order) }
+
 // Faults lists what has failed since it was asked last.
 func (e *Engine) Faults() []Fault {
 	faults := e.faults

@@ -1,0 +1,260 @@
+package sim
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+)
+
+// ending is what a run has left behind, as people read it.
+type ending struct {
+	cases     map[string]caseEnding
+	registers []string // a line for each row of a register, item of the district's list, and contract
+}
+
+type caseEnding struct {
+	caseState
+	notices   []cases.NoticeView
+	documents map[string][]string // the sentences, by kind
+}
+
+// readEnding reads the cases of states, and the registers.
+func (w *World) readEnding(states caseStates) ending {
+	e := ending{cases: map[string]caseEnding{}, registers: w.readRegisters()}
+	for _, number := range slices.Sorted(maps.Keys(states)) {
+		page := w.readPage(number)
+		e.cases[number] = caseEnding{states[number], page.Notices, w.readDocuments(number)}
+		if page.Contract != nil && page.Contract.ID != "" {
+			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
+		}
+	}
+	return e
+}
+
+func (w *World) readPage(number string) (page cases.CaseDetail) {
+	w.Auditor.Get("/cases/" + number).Into(&page)
+	return page
+}
+
+func (w *World) readDocuments(number string) map[string][]string {
+	var listed struct{ Items []cases.DocumentView }
+	w.Auditor.Get("/cases/" + number + "/documents").Into(&listed)
+	documents := map[string][]string{}
+	for _, d := range listed.Items {
+		if d.At.IsZero() {
+			continue
+		}
+		if r := downloadPaper(w.Auditor, d); r.OK() {
+			documents[d.Kind] = append(documents[d.Kind], readSentences(r.Body)...)
+		}
+	}
+	return documents
+}
+
+var (
+	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
+	// recordLine matches the lines of a document that number the record, or the versions of the form.
+	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版`)
+)
+
+// wordLines puts each paragraph, and each row of a table, on a line.
+var wordLines = strings.NewReplacer("</w:p></w:tc>", "｜", "</w:p>", "\n", "</w:tr>", "\n", "<w:br/>", "\n")
+
+// readSentences returns the sentences of a Word file, without its history of the form, which keeps the slip.
+func readSentences(file []byte) []string {
+	markup := wordTable.ReplaceAllStringFunc(wordLines.Replace(wordMarkup(file)), func(table string) string {
+		if strings.HasPrefix(stripTags(table), "栏目｜原来｜改为") {
+			return ""
+		}
+		return table
+	})
+	return slices.DeleteFunc(splitSentences(stripTags(markup)), recordLine.MatchString)
+}
+
+func (w *World) readRegisters() (lines []string) {
+	var registers struct{ Items []record.Register }
+	w.Auditor.Get("/registers").Into(&registers)
+	for _, register := range registers.Items {
+		var rows struct {
+			Items []struct {
+				Name, Unit, State string
+				Values            map[string]string
+			}
+		}
+		w.Auditor.Get("/registers/rows?limit=100&register=" + url.QueryEscape(register.Title)).Into(&rows)
+		for _, row := range rows.Items {
+			lines = append(lines, fmt.Sprint("register ", register.Title, row))
+		}
+	}
+	if r := w.Auditor.Get("/lists/" + DistrictCode + "/versions/current"); r.OK() {
+		lines = append(lines, flatten("list", r.Body)...)
+	}
+	return lines
+}
+
+// flatten returns a line for each leaf of a JSON object, without those that tell when or under which number it was written.
+func flatten(path string, raw json.RawMessage) (lines []string) {
+	var object map[string]json.RawMessage
+	var rows []json.RawMessage
+	if json.Unmarshal(raw, &object) != nil && json.Unmarshal(raw, &rows) != nil {
+		return []string{path + ": " + string(raw)}
+	}
+	for _, name := range slices.Sorted(maps.Keys(object)) {
+		if !slices.Contains([]string{"seq", "at", "notice", "hash"}, name) {
+			lines = append(lines, flatten(path+"."+name, object[name])...)
+		}
+	}
+	for _, row := range rows {
+		lines = append(lines, flatten(path, row)...)
+	}
+	return lines
+}
+
+func splitSentences(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '。' })
+}
+
+var (
+	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of notices and events.
+	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
+	// daysAndTimes matches what changes when a case goes back.
+	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
+)
+
+// comparison compares the ending of a replay with that of the clean run.
+type comparison struct {
+	w         *World
+	daysAside bool
+}
+
+func (c comparison) mask(text string) string {
+	text = serialNumbers.ReplaceAllString(text, "#")
+	if c.daysAside {
+		text = daysAndTimes.ReplaceAllString(text, "#")
+	}
+	return text
+}
+
+// findMissing returns the lines of want that got lacks.
+func (c comparison) findMissing(want, got []string) []string {
+	have := map[string]bool{}
+	for _, line := range got {
+		have[c.mask(line)] = true
+	}
+	return slices.DeleteFunc(slices.Clone(want), func(line string) bool { return have[c.mask(line)] })
+}
+
+// findUncorrected returns those of some sentences that no correction notice quotes.
+func (c comparison) findUncorrected(sentences []string, corrections []cases.NoticeView) []string {
+	return slices.DeleteFunc(sentences, func(sentence string) bool {
+		return slices.ContainsFunc(corrections, func(n cases.NoticeView) bool { return strings.Contains(c.mask(n.Text), c.mask(sentence)) })
+	})
+}
+
+// compare ends the replay at the first difference.
+func (c comparison) compare(want, got ending) {
+	numbers := slices.Sorted(maps.Keys(want.cases))
+	if others := slices.Sorted(maps.Keys(got.cases)); !slices.Equal(numbers, others) {
+		c.w.Fatalf("slip.cases", "", "the cases are %v, not %v", others, numbers)
+	}
+	for _, number := range numbers {
+		c.compareOutcomes(want.cases[number], got.cases[number])
+		c.compareContents(want.cases[number], got.cases[number])
+	}
+	c.compareRegisters(want, got)
+}
+
+func (c comparison) compareOutcomes(want, got caseEnding) {
+	if got.State != want.State || c.mask(got.Result) != c.mask(want.Result) {
+		c.w.Fatalf("slip.outcome", got.Number, "it is %s (%s) with the tasks %s, not %s (%s)", got.State, got.Result, describeTasks(got.open),
+			want.State, want.Result)
+	}
+}
+
+func (c comparison) compareContents(want, got caseEnding) {
+	for _, field := range listChanges(want.form, got.form) {
+		if is, was := encode(got.form[field]), encode(want.form[field]); c.mask(string(is)) != c.mask(string(was)) {
+			c.w.Fatalf("slip.form."+field, got.Number, "%s is %s, not %s", field, is, was)
+		}
+	}
+	if c.mask(got.Title) != c.mask(want.Title) {
+		c.w.Fatalf("slip.title", got.Number, "its title is %s, not %s", got.Title, want.Title)
+	}
+	c.compareNotices(want, got)
+	for _, kind := range slices.Sorted(maps.Keys(want.documents)) {
+		missing := c.findUncorrected(c.findMissing(want.documents[kind], got.documents[kind]), correctionsOf(got, ""))
+		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
+			missing = slices.DeleteFunc(missing, daysAndTimes.MatchString)
+		}
+		if len(missing) > 0 {
+			extra := c.findMissing(got.documents[kind], want.documents[kind])
+			c.w.Fatalf("slip.document."+kind, got.Number, "it lacks %q, and has %q", missing[0], findClosest(missing[0], extra))
+		}
+	}
+}
+
+// findClosest returns the line that begins or ends most like a wanted one, or "".
+func findClosest(wanted string, lines []string) (closest string) {
+	best := 0
+	for _, line := range lines {
+		same := 0
+		for i := range min(len(line), len(wanted)) {
+			if line[i] == wanted[i] || line[len(line)-1-i] == wanted[len(wanted)-1-i] {
+				same++
+			}
+		}
+		if same > best {
+			best, closest = same, line
+		}
+	}
+	return closest
+}
+
+// correctionsOf returns the notices that correct the one with an id, or any if that is empty.
+func correctionsOf(e caseEnding, id string) []cases.NoticeView {
+	return slices.DeleteFunc(slices.Clone(e.notices), func(n cases.NoticeView) bool { return n.Corrects == "" || id != "" && n.Corrects != id })
+}
+
+func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
+
+// compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.
+func (c comparison) compareNotices(want, got caseEnding) {
+	for _, n := range got.notices {
+		wrong := sentencesOf(n)
+		for _, clean := range want.notices {
+			if other := c.findMissing(sentencesOf(n), sentencesOf(clean)); len(other) < len(wrong) {
+				wrong = other
+			}
+		}
+		if n.Corrects == "" && len(wrong) > 0 && len(correctionsOf(got, n.ID)) == 0 {
+			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice", n.Title, wrong[0])
+		}
+	}
+	for _, clean := range want.notices {
+		missing := sentencesOf(clean)
+		for _, n := range got.notices {
+			other := c.findUncorrected(c.findMissing(sentencesOf(clean), sentencesOf(n)), correctionsOf(got, n.ID))
+			if n.What == clean.What && len(other) < len(missing) {
+				missing = other
+			}
+		}
+		if len(missing) > 0 {
+			c.w.Fatalf("slip.notice.missing."+clean.What, got.Number, "no notice in force says %q", missing[0])
+		}
+	}
+}
+
+func (c comparison) compareRegisters(want, got ending) {
+	missing, extra := c.findMissing(want.registers, got.registers), c.findMissing(got.registers, want.registers)
+	if all := slices.Concat(missing, extra); len(all) > 0 {
+		book := strings.FieldsFunc(all[0], func(r rune) bool { return r == ' ' || r == '.' })[0]
+		c.w.Fatalf("slip.book."+book, "", "it lacks %q, and has %q", missing[:min(2, len(missing))], extra[:min(2, len(extra))])
+	}
+}

@@ -1,0 +1,224 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"gongzhi/procedure"
+)
+
+// SlipReport sums up the slips of many seeds, and chooses the next ones. It is safe for concurrent use.
+type SlipReport struct {
+	mu       sync.Mutex
+	seeds    int
+	writable []fieldKey // the top-level fields of the chosen models' procedures
+	fields   map[fieldKey]*fieldCount
+	failures []*slipGroup
+	untested []*slipGroup
+	unclean  []Violation // of clean runs
+}
+
+type fieldKey struct{ procedure, field string }
+
+type fieldCount struct {
+	replays  int
+	verdicts map[Verdict]int
+	finals   map[string]int // by the text of the refusal
+}
+
+// slipGroup is the slips that have failed, or stayed untested, in one way in one procedure.
+type slipGroup struct {
+	key    string
+	first  Slip
+	count  int
+	fields []string
+}
+
+// NewSlipReport expects the writable fields of the procedures and templates that the models drive.
+func NewSlipReport(models []Model) *SlipReport {
+	r := &SlipReport{fields: map[fieldKey]*fieldCount{}}
+	for _, p := range listProcedures() {
+		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
+			for _, field := range listWritable(p) {
+				r.writable = append(r.writable, fieldKey{string(p.Kind), field})
+			}
+		}
+	}
+	return r
+}
+
+// listWritable returns the fields that the filing or some stage of a procedure lets somebody type.
+func listWritable(p procedure.Procedure) []string {
+	fields := p.Writable("")
+	for _, s := range p.WithFieldAccess().Stages {
+		fields = append(fields, s.Writes...)
+	}
+	slices.Sort(fields)
+	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool { return slices.Contains(p.Computed, field) })
+}
+
+func (r *SlipReport) countOf(key fieldKey) *fieldCount {
+	if r.fields[key] == nil {
+		r.fields[key] = &fieldCount{verdicts: map[Verdict]int{}, finals: map[string]int{}}
+	}
+	return r.fields[key]
+}
+
+// Explore plays at most so many slips of a clean run, each in another field that matches, and the least tried fields first. It stops
+// when ctx is done, and calls found with the first slip of each kind of failure.
+func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, fields *regexp.Regexp, found func(Slip)) error {
+	random := rand.New(rand.NewPCG(run.w.Seed, 4))
+	targets := slices.DeleteFunc(slices.Clone(run.Targets), func(t Target) bool { return !fields.MatchString(t.Procedure + "/" + t.Field) })
+	random.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
+	r.addRun(run)
+	for n := 0; n < most && len(targets) > 0 && ctx.Err() == nil; n++ {
+		t := r.choose(targets)
+		targets = slices.DeleteFunc(targets, func(o Target) bool { return o.Procedure == t.Procedure && o.Field == t.Field })
+		slips, err := run.Spoil(context.WithoutCancel(ctx), t, random.Uint64N(1000))
+		if err != nil {
+			return err
+		}
+		for _, s := range slips {
+			if r.Add(s) {
+				found(s)
+			}
+		}
+	}
+	return nil
+}
+
+func (r *SlipReport) addRun(run *CleanRun) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.seeds++
+	r.unclean = append(r.unclean, run.Violations[:min(1, len(run.Violations))]...)
+}
+
+// choose returns the first of the targets whose field has had the fewest replays, and counts one more.
+func (r *SlipReport) choose(targets []Target) Target {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	count := func(t Target) *fieldCount { return r.countOf(fieldKey{t.Procedure, t.Field}) }
+	t := slices.MinFunc(targets, func(a, b Target) int { return cmp.Compare(count(a).replays, count(b).replays) })
+	count(t).replays++
+	return t
+}
+
+// Add counts a slip, and reports whether it is the first to fail in its way.
+func (r *SlipReport) Add(s Slip) (isNew bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	count := r.countOf(fieldKey{s.Procedure, s.Field})
+	count.verdicts[s.Verdict]++
+	switch s.Verdict {
+	case Final:
+		count.finals[s.Why]++
+	case Failed:
+		return addToGroup(&r.failures, s.Procedure+" "+s.Violation.Rule, s)
+	case Untested:
+		addToGroup(&r.untested, s.Procedure+" "+string([]rune(s.Why)[:min(70, len([]rune(s.Why)))]), s)
+	}
+	return false
+}
+
+func addToGroup(groups *[]*slipGroup, key string, s Slip) (isNew bool) {
+	i := slices.IndexFunc(*groups, func(g *slipGroup) bool { return g.key == key })
+	if isNew = i < 0; isNew {
+		i, *groups = len(*groups), append(*groups, &slipGroup{key: key, first: s})
+	}
+	g := (*groups)[i]
+	g.count++
+	if !slices.Contains(g.fields, s.Field) {
+		g.fields = append(g.fields, s.Field)
+	}
+	return isNew
+}
+
+// Count returns how many slips have ended with a verdict.
+func (r *SlipReport) Count(v Verdict) (n int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, count := range r.fields {
+		n += count.verdicts[v]
+	}
+	return n
+}
+
+// Failures returns a reproduction of each kind of failure, and of each clean run that has broken an invariant itself.
+func (r *SlipReport) Failures() []string {
+	all := procedure.Map(r.failures, (*slipGroup).String)
+	slices.Sort(all)
+	for _, v := range r.unclean {
+		all = append(all, fmt.Sprintf("the clean run breaks %s: %s\n  repeat with: make slips MODEL=%s SEED=%d", v.Rule, shorten(v.Message, maxStepLen),
+			v.Model, v.Seed))
+	}
+	return all
+}
+
+// Unreached returns the writable fields in which no slip was caught, corrected or final, by procedure.
+func (r *SlipReport) Unreached() map[string][]string {
+	reached := map[fieldKey]bool{}
+	for key, count := range r.fields {
+		top, _, _ := strings.Cut(key.field, ".")
+		if count.verdicts[Caught]+count.verdicts[Corrected]+count.verdicts[Final] > 0 {
+			reached[fieldKey{key.procedure, top}] = true
+		}
+	}
+	unreached := map[string][]string{}
+	for _, key := range r.writable {
+		if !reached[key] {
+			unreached[key.procedure] = append(unreached[key.procedure], key.field)
+		}
+	}
+	return unreached
+}
+
+// Summary returns the totals in one line.
+func (r *SlipReport) Summary() string {
+	return fmt.Sprintf("%d caught, %d corrected, %d final, %d failed, %d untested", r.Count(Caught), r.Count(Corrected), r.Count(Final),
+		r.Count(Failed), r.Count(Untested))
+}
+
+// String lists the verdicts of each field, what stayed untested, and the fields that were never reached.
+func (r *SlipReport) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "\n%-60s caught corrected final failed untested", "field")
+	byName := func(a, b fieldKey) int {
+		return cmp.Or(cmp.Compare(a.procedure, b.procedure), cmp.Compare(a.field, b.field))
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(r.fields), byName) {
+		count := r.fields[key]
+		if v := count.verdicts; len(v) > 0 {
+			fmt.Fprintf(&b, "\n%-60s %6d %9d %5d %6d %8d", key.procedure+"/"+key.field, v[Caught], v[Corrected], v[Final], v[Failed], v[Untested])
+		}
+		for _, text := range slices.Sorted(maps.Keys(count.finals)) {
+			fmt.Fprintf(&b, "\n    final %d times: %s", count.finals[text], text)
+		}
+	}
+	for _, g := range r.untested {
+		fmt.Fprintf(&b, "\n%s", g)
+	}
+	unreached := r.Unreached()
+	for _, name := range slices.Sorted(maps.Keys(unreached)) {
+		fmt.Fprintf(&b, "\nnever reached in %s: %s", name, strings.Join(unreached[name], " "))
+	}
+	fmt.Fprintf(&b, "\n%d seeds: %s", r.seeds, r.Summary())
+	return b.String()
+}
+
+func (g *slipGroup) String() string {
+	return fmt.Sprintf("%s\n  %d times, in %s", g.first, g.count, strings.Join(g.fields, " "))
+}
+
+// String says what has happened, and how to repeat it.
+func (s Slip) String() string {
+	return fmt.Sprintf("%s %s %s\n  %s\n  %s\n  repeat with: make slips MODEL=%s SEED=%d SLIP=%s", s.Procedure, s.Verdict, s.Violation.Rule, s.Story,
+		shorten(cmp.Or(s.Why, s.Violation.Case+" "+s.Violation.Message), 2*maxStepLen), s.Model, s.Seed, s.ID)
+}

@@ -1,0 +1,219 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+)
+
+// slipRun is a replay with one slip.
+type slipRun struct {
+	*replay
+	Target
+	clean  *CleanRun
+	slip   Slip
+	caught []Slip
+
+	entry  *tapedStep
+	moment int      // the position before which it is corrected; 0: a random one
+	fields []string // of the stored form, that have the slip
+	made   *madeCorrection
+}
+
+// maxAttempts is how many wrong values are tried for one target.
+const maxAttempts = 4
+
+// play enters the slip, goes on until the moment of its correction, corrects it, and compares the ending. It sets the verdict, unless
+// every value was caught or an invariant is broken.
+func (s *slipRun) play() {
+	s.entry = s.tape.steps[s.step]
+	if !s.enterSlip() {
+		return
+	}
+	loses := s.Chance(50)
+	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
+	if !s.correctSlip() {
+		return
+	}
+	if s.made.closed && (!onCourse || s.made.preview.AffectsResult) {
+		s.checkValuesOnly()
+		s.slip.Verdict = Corrected
+		return
+	}
+	if !s.finishTape(loses) {
+		return
+	}
+	want, got := s.clean.ending, s.readEnding(s.states)
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0}
+	if s.made.closed { // its result stands, and so does what others have done with it
+		c.compareContents(want.cases[s.number], got.cases[s.number])
+		c.compareRegisters(want, got)
+	} else {
+		c.compare(want, got)
+	}
+	s.slip.Verdict = Corrected
+}
+
+// enterSlip takes the step of the entry with a wrong value, and reports whether the case now has one.
+func (s *slipRun) enterSlip() bool {
+	field := s.value.path[0]
+	tried := []any{s.value.value}
+	for range maxAttempts {
+		wrong := s.spoil(s.value, s.clientOf(s.entry).Attach)
+		if slices.ContainsFunc(tried, func(v any) bool { return isSameValue(v, wrong) }) {
+			continue
+		}
+		tried = append(tried, wrong)
+		s.slip.Story = fmt.Sprintf("%s of %s gets %s for %s at %s", strings.Join(s.value.path, "."), s.number, shorten(string(encode(wrong)), 120),
+			shorten(string(encode(s.value.value)), 120), cmp.Or(s.entry.task.Stage, "the filing"))
+		no := s.take(s.entry, Object{field: withValueAt(s.entry.form[field], s.value.path[1:], wrong)})
+		if no == nil {
+			s.position++
+			return s.findSpoiledFields()
+		}
+		if no.response == nil {
+			s.Fatalf("slip.misfit."+no.code, s.number, "%s", no.text)
+		}
+		caught := s.slip
+		caught.Verdict = Caught
+		s.caught = append(s.caught, caught)
+	}
+	return false
+}
+
+// findSpoiledFields finds where the stored form has the slip: in its own field, or in the table that has a row for each unit or period.
+func (s *slipRun) findSpoiledFields() bool {
+	clean := s.tape.writeFrom(s.position).before[s.number].form
+	s.fields = listChanges(clean, s.states[s.number].form)
+	if field := s.value.path[0]; slices.Contains(s.fields, field) {
+		s.fields = []string{field}
+	} else {
+		s.fields = slices.DeleteFunc(s.fields, func(table string) bool { return !strings.Contains(string(encode(clean[table])), `"`+field+`":`) })
+	}
+	if len(s.fields) == 0 {
+		s.slip.Verdict, s.slip.Why = Untested, "the server replaces the value"
+	}
+	return len(s.fields) > 0
+}
+
+// drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after the end of its case.
+func (s *slipRun) drawMoment() int {
+	steps := s.tape.steps
+	moments := []int{s.position}
+	for i := s.position + 1; i < len(steps); i++ {
+		if steps[i].answers && steps[i].before[s.number].State.Open() {
+			moments = append(moments, i)
+		}
+	}
+	if s.Chance(12) {
+		return len(steps)
+	}
+	return Pick(s.World, moments)
+}
+
+// goOnUntil takes the steps before a position with the slip. It stops early, and returns false, at a step that no longer fits. It also
+// stops before a step that would replace the wrong value.
+func (s *slipRun) goOnUntil(moment int, loses bool) (onCourse bool) {
+	steps := s.tape.steps
+	for ; s.position < moment; s.position++ {
+		step := steps[s.position]
+		if s.replacesSlip(step) {
+			return true
+		}
+		s.reach(step)
+		if no := s.take(step, nil); no != nil {
+			s.Logf("the tape no longer fits: %s", no.text)
+			return false
+		}
+		s.mayLose(step, loses)
+	}
+	return true
+}
+
+// replacesSlip reports whether a step writes a field that has the slip.
+func (s *slipRun) replacesSlip(step *tapedStep) bool {
+	if step.form == nil || step.task.Case != s.number {
+		return false
+	}
+	field := s.value.path[0]
+	before, after := step.before[s.number].form, s.tape.writeFrom(s.position + 1).before[s.number].form
+	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
+	return !isSameValue(before[field], after[field]) || s.fields[0] != field && isSameRow
+}
+
+func (s *slipRun) mayLose(step *tapedStep, loses bool) {
+	if loses && step.isWrite() && s.losses.IntN(100) < s.clean.Losses {
+		s.Logf("the engine loses its data")
+		s.rebuildCases()
+	}
+}
+
+// finishTape takes the remaining steps. Whoever is asked again answers as before. It returns false if the slip stays untested.
+func (s *slipRun) finishTape(loses bool) bool {
+	for steps := s.tape.steps; s.position < len(steps); s.position++ {
+		step := steps[s.position]
+		no := s.takeAfterCorrection(step)
+		if no != nil && no.response != nil && calendar.DateOf(s.Now()) != calendar.DateOf(step.at) {
+			s.slip.Verdict, s.slip.Why = Untested, "the correction has cost days, and a later request has the old ones"
+			return false
+		}
+		if no != nil {
+			s.Fatalf("slip.misfit."+no.code, s.number, "after the correction: %s", no.text)
+		}
+		s.mayLose(step, loses)
+	}
+	return true
+}
+
+// maxRetries bounds the answers that are given again, and the timers that are awaited, before one step.
+const maxRetries = 300
+
+// takeAfterCorrection takes a step when the cases have caught up with the clean run.
+func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
+	isLast := step == s.tape.steps[len(s.tape.steps)-1]
+	var first *misfit
+	for range maxRetries {
+		if again := s.findAskedAgain(); again != nil {
+			s.checkAskedAgain(again.task)
+			if no = s.take(again, nil); no != nil {
+				return no
+			}
+			continue
+		}
+		if step.at.Add(s.lag).After(s.Now()) {
+			s.reach(step)
+			continue
+		}
+		no = s.take(step, nil)
+		first = cmp.Or(first, no)
+		isBehind := no != nil && no.response == nil || isLast && s.states[s.number].State.Open()
+		if !isBehind {
+			return no
+		}
+		if !s.awaitTimer(step) {
+			break
+		}
+	}
+	return first
+}
+
+// checkValuesOnly holds what is true of a case that the slip has ended otherwise: it gets the notices of the preview.
+func (s *slipRun) checkValuesOnly() {
+	page := s.readPage(s.number)
+	for _, n := range s.made.preview.Notices {
+		if !slices.ContainsFunc(page.Notices, func(o cases.NoticeView) bool { return o.Title == n.Title }) {
+			s.Fatalf("slip.notice.promised", s.number, "%s is not published", n.Title)
+		}
+	}
+}
+
+func shorten(text string, most int) string {
+	if r := []rune(text); len(r) > most {
+		return string(r[:most/2]) + " … " + string(r[len(r)-most/2:])
+	}
+	return text
+}

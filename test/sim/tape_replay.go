@@ -1,0 +1,284 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/apiclient"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// replay takes the steps of a tape again, in a world that starts from one of its snapshots.
+type replay struct {
+	*World
+	tape     *tape
+	position int        // of the next step
+	states   caseStates // as of the last write or wait
+	lag      time.Duration
+	clients  map[*Client]*Client // by those of the clean run
+	tokens   map[string]string   // by those of the clean run
+}
+
+// start opens a copy of the database as it was before a step of the clean run, and rebuilds its open cases.
+func (r *replay) start(ctx context.Context, clean *World, dir string) error {
+	first := r.tape.steps[r.position]
+	content, err := os.ReadFile(first.snapshot)
+	if err != nil {
+		return err
+	}
+	file := filepath.Join(dir, databaseFile)
+	if err := os.WriteFile(file, content, 0o600); err != nil {
+		return err
+	}
+	r.config.DatabaseURL = "sqlite:" + file
+	r.engineNow, r.requests, r.accounts = clean.engineNow, clean.requests, clean.accounts
+	r.clients, r.tokens, r.states = map[*Client]*Client{}, map[string]string{}, first.before
+	return r.startProgram(ctx)
+}
+
+// newReplay returns a replay that is about to take the step at a position. It shares the files and the platform of the clean run.
+func newReplay(clean *World, t *tape, position int, seed uint64) *replay {
+	w := &World{Seed: clean.Seed, Rand: rand.New(rand.NewPCG(seed, 0)), losses: rand.New(rand.NewPCG(seed, 2)), Calm: true,
+		model: clean.model, config: clean.config, coverage: Coverage{}, District: clean.District}
+	w.startEngine(t.steps[position].at)
+	return &replay{World: w, tape: t, position: position}
+}
+
+// refresh reads the cases again. A fault of the engine ends the replay.
+func (r *replay) refresh() {
+	for _, f := range r.engine.Faults() {
+		r.Fatalf("engine.fault", "", "%s %s: %v", f.Workflow, f.Activity, f.Err)
+	}
+	r.states = r.readStates(r.states)
+}
+
+// rebuildCases deletes the engine's data, and rebuilds the open cases from their records.
+func (r *replay) rebuildCases() {
+	numbers := slices.DeleteFunc(slices.Sorted(maps.Keys(r.states)), func(number string) bool { return !r.states[number].State.Open() })
+	r.recoverCases(numbers)
+	r.refresh()
+}
+
+// reach lets the time pass until that of a step.
+func (r *replay) reach(s *tapedStep) {
+	if at := s.at.Add(r.lag); at.After(r.Now()) {
+		r.advance(at)
+		r.refresh()
+	}
+}
+
+// isSameTask reports whether two tasks, of which one may be the clean run's, ask the same post for the same thing.
+func isSameTask(a, b record.Task) bool {
+	return a.Case == b.Case && a.Stage == b.Stage && a.Added == b.Added && a.Holder.IsSame(b.Holder) && a.Set.Unit == b.Set.Unit &&
+		a.Set.Period == b.Set.Period
+}
+
+// findTask returns the open task that stands for one of the clean run.
+func (r *replay) findTask(clean record.Task) (record.Task, bool) {
+	tasks := slices.DeleteFunc(slices.Clone(r.states[clean.Case].open), func(t record.Task) bool { return !isSameTask(t, clean) })
+	if len(tasks) == 0 {
+		return record.Task{}, false
+	}
+	return tasks[max(0, slices.IndexFunc(tasks, func(t record.Task) bool { return t.Subject == clean.Subject }))], true
+}
+
+// misfit says why a step could not be taken.
+type misfit struct {
+	code     string // stable
+	text     string
+	response *Response // nil: its task is not open
+}
+
+// take takes a step, with some fields of its form replaced. It returns nil if it has succeeded.
+func (r *replay) take(s *tapedStep, replaced Object) *misfit {
+	if s.direct != nil {
+		if err := s.direct(r.World); err != nil {
+			return &misfit{code: "direct", text: err.Error()}
+		}
+		r.refresh()
+		return nil
+	}
+	q := s.request
+	q.Path = r.translateNotices(string(r.translate([]byte(q.Path))))
+	if s.task.ID != "" {
+		task, open := r.findTask(s.task)
+		if !open {
+			return &misfit{code: "no-task." + s.task.Stage, text: fmt.Sprintf("%s has no task %s; open: %s", s.task.Holder.Post(), s.task.Stage,
+				describeTasks(r.states[s.task.Case].open))}
+		}
+		q.Path = strings.Replace(q.Path, s.task.ID, task.ID, 1)
+	}
+	if q.Body != nil {
+		q.Body = r.rewriteBody(s, replaced)
+	}
+	r.requests++
+	q.Key = fmt.Sprintf("sim-replay-%016d", r.requests)
+	content, _ := q.Body.(apiclient.Content)
+	response := r.clientOf(s).sendWithKey(q, summarise(content))
+	if s.isWrite() {
+		r.refresh()
+	}
+	if !response.OK() {
+		return &misfit{code: response.Problem.Code + "." + s.task.Stage, text: response.request + " → " + response.String(), response: response}
+	}
+	r.learnTokens(s, tokensOf(response))
+	return nil
+}
+
+func summarise(content apiclient.Content) string {
+	if strings.HasPrefix(content.Type, "multipart/") {
+		return ""
+	}
+	return string(content.Data)
+}
+
+func describeTasks(tasks []record.Task) string {
+	return fmt.Sprint(procedure.Map(tasks, func(t record.Task) string { return t.Stage + "@" + t.Holder.Unit }))
+}
+
+// clientOf returns the client that stands for that of a step. It begins with the session which that had then.
+func (r *replay) clientOf(s *tapedStep) *Client {
+	c := r.clients[s.client]
+	if c == nil {
+		c = r.Stranger(s.client.name)
+		maps.Copy(c.cookies, s.cookies)
+		r.clients[s.client] = c
+	}
+	c.token = string(r.translate([]byte(s.token)))
+	return c
+}
+
+// learnTokens finds, for each needed token of a step, the one that has its place among those of its length in the new response.
+func (r *replay) learnTokens(s *tapedStep, shown []string) {
+	for _, token := range s.needed {
+		hasOtherLength := func(other string) bool { return len(other) != len(token) }
+		was, is := slices.DeleteFunc(slices.Clone(s.shown), hasOtherLength), slices.DeleteFunc(slices.Clone(shown), hasOtherLength)
+		if i := slices.Index(was, token); i < len(is) && !slices.Contains(is, token) {
+			r.tokens[token] = is[i]
+		}
+	}
+}
+
+// translate replaces the clean run's random ids in a text.
+func (r *replay) translate(text []byte) []byte {
+	return replaceTokens(text, func(token string) string { return cmp.Or(r.tokens[token], token) })
+}
+
+// translateObject is translate for a form.
+func (r *replay) translateObject(form Object) (translated Object) {
+	_ = json.Unmarshal(r.translate(encode(form)), &translated) // only letters and digits have changed
+	return translated
+}
+
+var noticeID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.n\d+`)
+
+// translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and rank.
+func (r *replay) translateNotices(text string) string {
+	return noticeID.ReplaceAllStringFunc(text, func(id string) string {
+		number := noticeID.FindStringSubmatch(id)[1]
+		clean := r.tape.notices[number]
+		at := slices.IndexFunc(clean, func(n record.Notice) bool { return n.ID == id })
+		notices, err := r.program.Store.CaseNotices(context.Background(), number)
+		if at < 0 || err != nil {
+			return id
+		}
+		isOther := func(n record.Notice) bool { return n.What != clean[at].What }
+		rank := len(slices.DeleteFunc(slices.Clone(clean[:at]), isOther))
+		if notices = slices.DeleteFunc(notices, isOther); rank < len(notices) {
+			return notices[rank].ID
+		}
+		return id
+	})
+}
+
+// rewriteBody returns the body of a step for this replay. Clients send the whole form, so the fields that its sender has not touched
+// get the values that they have here.
+func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
+	content := s.body()
+	content.Data = []byte(r.translateNotices(string(r.translate(content.Data))))
+	if s.form == nil {
+		return content
+	}
+	form, before, current := r.translateObject(s.form), r.translateObject(s.before[s.task.Case].form), r.states[s.task.Case].form
+	for _, field := range listChanges(before, current) {
+		if isSameValue(form[field], before[field]) {
+			form[field] = current[field]
+		}
+		if form[field] == nil {
+			delete(form, field)
+		}
+	}
+	maps.Copy(form, replaced)
+	var body Object
+	_ = json.Unmarshal(content.Data, &body) // it had a form
+	body["form"] = form
+	content.Data = encode(body)
+	return content
+}
+
+func isSameValue(a, b any) bool { return procedure.IsSameJSON(encode(a), encode(b)) }
+
+// listChanges returns the fields in which two forms differ, sorted.
+func listChanges(before, after Object) []string {
+	return procedure.NewPatch(encode(before), encode(after)).Members()
+}
+
+// findAskedAgain returns the latest answer of the tape to an open task that the clean run does not have at this position, or nil.
+func (r *replay) findAskedAgain() *tapedStep {
+	clean := r.tape.writeFrom(r.position).before.openTasks()
+	for _, s := range slices.Backward(r.tape.steps[:r.position]) {
+		if s.isWrite() { // a timer may close some of these before the next step
+			clean = append(clean, s.after.openTasks()...)
+			break
+		}
+	}
+	for _, t := range r.states.openTasks() {
+		if slices.ContainsFunc(clean, func(o record.Task) bool { return isSameTask(t, o) }) {
+			continue
+		}
+		for _, s := range slices.Backward(r.tape.steps[:r.position]) {
+			if s.answers && isSameTask(t, s.task) {
+				return s
+			}
+		}
+	}
+	return nil
+}
+
+// maxLag bounds how long a replay waits for a task that the clean run had already.
+const maxLag = 120 * 24 * time.Hour
+
+// awaitTimer lets the next timer fire, and postpones the rest of the tape by as much. It reports whether there was one.
+func (r *replay) awaitTimer(s *tapedStep) bool {
+	next, timed := r.engine.NextTimer()
+	if !timed || next.Sub(s.at) > maxLag {
+		return false
+	}
+	r.advance(next)
+	r.lag = max(r.lag, r.Now().Sub(s.at))
+	r.refresh()
+	return true
+}
+
+// seatStaff gives the world the people who held posts at this position, each with a new session.
+func (r *replay) seatStaff() {
+	r.Actors = procedure.Map(r.tape.writeFrom(r.position).actors, r.copyActor)
+	r.Admin, r.Operator, r.Auditor = r.copyActor(r.Admin), r.copyActor(r.Operator), r.copyActor(r.Auditor)
+}
+
+func (r *replay) copyActor(a *Actor) *Actor {
+	same := r.newActor(a.User, a.Name, a.Unit, a.Role)
+	same.PostID = string(r.translate([]byte(a.PostID)))
+	return same
+}

@@ -17,6 +17,7 @@ const (
 	Submit       Answer = "submit"       // 提交
 	Abandon      Answer = "abandon"      // 放弃
 	Publish      Answer = "publish"      // 公布
+	CarriedOut   Answer = "done"         // 已办完
 	Paid         Answer = "paid"         // 已拨付
 	Received     Answer = "received"     // 经费到位, 接收任务
 	Missing      Answer = "missing"      // 费未到

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongzhi/calendar"
 )
 
 // A correction (更正) replaces values that a filing or an answer has entered by mistake. The server assesses what follows from it, and
@@ -53,6 +55,9 @@ type Rework struct {
 type Proposal struct {
 	CorrectedFields
 	Holds bool `json:"holds,omitempty"` // the case will go back, so its other tasks wait
+	// Task and Happened are set if what waits is the answer to that task, with an earlier day. The event has the answer's input.
+	Task     string    `json:"task,omitempty"`
+	Happened *Happened `json:"happened,omitempty"`
 }
 
 // PendingCorrection is a correction that waits for its confirmation. A case has at most one.
@@ -61,11 +66,19 @@ type PendingCorrection struct {
 	By     Actor    `json:"by"`
 	Titles []string `json:"titles" doc:"of the fields"`
 	Holds  bool     `json:"holds,omitempty" doc:"the other tasks of the case cannot be answered meanwhile"`
+	// Task and HappenedOn: see Proposal.
+	Task       string        `json:"task,omitempty" doc:"whose answer waits for the confirmation of its earlier day"`
+	HappenedOn calendar.Date `json:"happened_on,omitzero"`
 }
 
 // IsHolding reports whether the tasks of a stage wait for the correction. p may be nil.
 func (p *PendingCorrection) IsHolding(stage string) bool {
 	return p != nil && p.Holds && stage != ConfirmationStage
+}
+
+// HasAnswerTo reports whether what waits is the answer to a task. p may be nil.
+func (p *PendingCorrection) HasAnswerTo(task string) bool {
+	return p != nil && p.Task != "" && p.Task == task
 }
 
 // Corrected is the payload of CaseCorrected. The event's Fields are the corrected form, which is the current one from then on.
@@ -81,8 +94,11 @@ type Corrected struct {
 type Abandoned struct {
 	Proposal int64 `json:"proposal"`
 	Refused  bool  `json:"refused,omitempty"` // by a confirmer
-	// CaseEnded: the case has ended early. If neither is set, the proposer has withdrawn it.
+	// CaseEnded: the case has ended early. If no flag is set, the proposer has withdrawn it.
 	CaseEnded bool `json:"case_ended,omitempty"`
+	// Task: see Proposal. Outdated: the case has changed meanwhile, so that the answer is no longer valid.
+	Task     string `json:"task,omitempty"`
+	Outdated bool   `json:"outdated,omitempty"`
 }
 
 // ConfirmationStage is the name of the stage in which a correction is confirmed, and NoticeOfCorrection the code of a correction notice.
@@ -138,8 +154,11 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	return nil
 }
 
-// checkNotHeld refuses to answer t while a correction waits that will send the case back.
+// checkNotHeld refuses to answer t while a correction waits that will send the case back, or while t's own answer waits.
 func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
+	if p := d.Correction; p.HasAnswerTo(t.Task) {
+		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
+	}
 	if p := d.Correction; p.IsHolding(t.Stage.Name) {
 		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, quoteTitles(p.Titles))
 	}
@@ -165,6 +184,9 @@ func CannotGoBack(instead string) *Error {
 func quoteTitles(titles []string) string { return "「" + strings.Join(titles, "」「") + "」" }
 
 func describeProposal(e Event, p Proposal) string {
+	if p.Happened != nil {
+		return actorPrefix(e) + "请上级确认" + quoteTitles(p.Titles) + p.Happened.remark() + "。确认以后这一步才算办完。"
+	}
 	text := actorPrefix(e) + "提出更正" + quoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
 		text += "其间其他待办暂不能办理。"
@@ -187,11 +209,17 @@ func describeCorrection(e Event, p Corrected) string {
 }
 
 func describeAbandoned(e Event, p Abandoned) string {
-	if p.Refused {
-		return "更正没有得到确认，内容不变。"
-	}
-	if p.CaseEnded {
+	switch {
+	case p.CaseEnded:
 		return "办件结束，等待确认的更正没有生效。仍须更正的，可以重新提出。"
+	case p.Outdated:
+		return "等待确认期间办件有了变化，这一步没有登记。仍须办理的，请重新提交。"
+	case p.Task != "" && p.Refused:
+		return "办理日期没有得到确认，这一步没有登记，仍由原办理人办理。"
+	case p.Task != "":
+		return actorPrefix(e) + "撤回了等待确认的答复，这一步没有登记。"
+	case p.Refused:
+		return "更正没有得到确认，内容不变。"
 	}
 	return actorPrefix(e) + "撤回更正，内容不变。"
 }

@@ -177,6 +177,8 @@ type Left struct {
 	Round  int    `json:"round"`
 	Answer Answer `json:"answer"`
 	Text   string `json:"text"` // 「同意 4，附条件同意 1」
+	// Happened is the earlier day of the answer that ended the stage, without its reason.
+	Happened *Happened `json:"happened,omitempty"`
 }
 
 // Clocked is the payload of the clock events.
@@ -214,6 +216,8 @@ type Opened struct {
 	Recused     *Recused   `json:"recused,omitempty"` // the recused post that Holder replaces
 	Basis       Basis      `json:"basis,omitzero"`    // set if a local rule replaces the stage's basis
 	Overdue     *Overdue   `json:"overdue,omitempty"`
+	// Reached is the day of the previous step, if that happened before it was typed.
+	Reached calendar.Date `json:"reached,omitzero"`
 }
 
 // Tasked is the payload of TaskUnmanned, TaskRead, TaskBlocked, TaskUnblocked and TaskReopened.
@@ -287,6 +291,7 @@ type Answered struct {
 	ReturnTo string     `json:"return_to,omitempty"`
 	Mode     ReturnMode `json:"mode,omitempty"`
 	Late     bool       `json:"late,omitempty"`
+	Happened *Happened  `json:"happened,omitempty"` // nil: the step was taken at the time of the event
 	Amends   *Amends    `json:"amends,omitempty"`
 	To       *Holder    `json:"to,omitempty"`      // the assignee that the answer names (派单)
 	AlsoTo   []Holder   `json:"also_to,omitempty"` // further assignees, if it names several people

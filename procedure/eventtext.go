@@ -228,6 +228,7 @@ var describers = map[EventType]describer{
 		if p.Amends != nil && !p.Amends.Filled {
 			text += fmt.Sprintf("，申请表已更正（第 %d 版）", p.Amends.Version)
 		}
+		text += p.Happened.remark()
 		if p.Late {
 			text += "。办理时已超期"
 		}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 )
 
 // History is the part of a case's state that every procedure computes from events in the same way. A procedure's State embeds it.
@@ -27,9 +28,12 @@ type History struct {
 	open map[string]bool // by stage
 }
 
-// Moment is an event with its position in the log and the form at that point.
+// Moment is an event with its position in the log and the form at that point. The At of an answer, and of the end of its stage, is
+// when the step happened, which may be before it was typed.
 type Moment struct {
 	Event
+	// Typed is when the event was recorded.
+	Typed time.Time
 	// Index is the event's position among the folded events, from 0.
 	Index int
 	// Form is the form as the last answer or correction up to this event has left it; nil: it is still as it was filed.
@@ -92,7 +96,11 @@ func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) 
 		if isOfCorrection(payload) {
 			payload = nil
 		}
-		h.add(Moment{Event: e, Index: i, Form: h.Last.Form}, payload)
+		m := Moment{Event: e, Typed: e.At, Index: i, Form: h.Last.Form}
+		if earlier := happenedOf(payload); earlier != nil {
+			m.At = earlier.Time()
+		}
+		h.add(m, payload)
 		if apply == nil {
 			continue
 		}

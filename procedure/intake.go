@@ -30,6 +30,8 @@ type Intake struct {
 
 	// Corrections says what follows when a value is corrected, and from when on it cannot be.
 	Corrections CorrectionRules
+	// StepRules are the rules of Check that a later answer need not meet.
+	StepRules StepRules
 
 	// Open tasks.
 

@@ -109,6 +109,9 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Owner != nil || t.Parent != "" { // advice decides nothing
 		return nil
 	}
+	if d.Correction != nil && c.Confirmer != nil {
+		return d.checkCorrect()
+	}
 	if n := len(d.Objections.Unanswered); n > 0 && t.Stage.Name != ConfirmationStage {
 		return ObjectionsUnanswered(n)
 	}

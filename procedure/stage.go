@@ -125,9 +125,12 @@ type Stage struct {
 	NoLaterThan string `json:"-"`
 	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
 	// NoReminders: the due day only says until when the holder may act. It brings no reminder and no card.
-	NoReminders bool    `json:"-"`
-	EscalateTo  Seat    `json:"escalate_to"`
-	Silence     Silence `json:"silence,omitempty"`
+	NoReminders bool `json:"-"`
+	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is done on the
+	// platform, or sets a day on which others vote.
+	NoEarlierDay bool    `json:"-"`
+	EscalateTo   Seat    `json:"escalate_to"`
+	Silence      Silence `json:"silence,omitempty"`
 
 	Editing
 	RecusalRule

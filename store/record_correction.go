@@ -111,7 +111,10 @@ func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
 }
 
 func foldCorrectionProposed(f *fold, e procedure.Event, p procedure.Proposal) error {
-	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds}
+	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds, Task: p.Task}
+	if p.Happened != nil {
+		f.c.Correction.HappenedOn = p.Happened.Day
+	}
 	return nil
 }
 

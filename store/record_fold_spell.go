@@ -110,6 +110,9 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 		row.Late, row.Returned = t.Late || row.Silent, t.Back != ""
 		row.Stood = formatPauses(t.Stood, *t.ClosedAt)
 	}
+	if !t.HappenedOn.IsZero() {
+		row.Closed = max(row.Opened, dayNumber(t.HappenedOn))
+	}
 	f.putSpell(row)
 }
 

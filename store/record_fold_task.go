@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -27,7 +28,7 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
 		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,
 		Handed: handoverNote(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue, Basis: p.Basis,
-		Lapsed: lapsed,
+		Lapsed: lapsed, Reached: p.Reached,
 	}})
 }
 
@@ -234,6 +235,15 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.Label = p.Words()
 	t.Opinion = e.Note
 	t.Late = p.Late
+	if p.Happened != nil {
+		t.HappenedOn = p.Happened.Day
+	}
+	if p.Happened != nil && !p.Late && t.Worst == red { // only the typing was late
+		t.Worst = ""
+	}
+	if f.c.Correction.HasAnswerTo(t.ID) {
+		f.c.Correction = nil
+	}
 	t.ActorName, t.ActorUser, t.ActorFor = e.Actor.Title(), e.Actor.User, e.Actor.For
 	if t.Back, err = f.returnTarget(t, p); err != nil {
 		return err
@@ -341,7 +351,7 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t.Answer = procedure.NoAnswer
 	t.Label = ""
 	t.Opinion = ""
-	t.Late = false
+	t.Late, t.HappenedOn = false, calendar.Date{}
 	t.ActorName = ""
 	t.ActorUser = ""
 	t.ActorFor = ""

@@ -18,10 +18,10 @@ func isSameEvent(a, b procedure.Event) bool {
 	return bare(a, a.Data) == bare(b, b.Data) || bare(a, withoutWording(a.Data)) == bare(b, withoutWording(b.Data))
 }
 
-// wordingKeys are the parts of a payload that hold the program's own words.
+// wordingKeys are the parts of a payload that hold the program's own words, or a user's that the recorder adds.
 var wordingKeys = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "body",
-	"stated", "brief",
+	"stated", "brief", "reason",
 }
 
 // laterKeys are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.

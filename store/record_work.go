@@ -21,7 +21,11 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 			var err error
 			switch {
 			case e.Type == procedure.TaskAnswered:
-				err = s.completeLaneAnswer(tx, e, p.list[:i])
+				if err = completeEarlierAnswer(tx, e); err == nil {
+					err = s.completeLaneAnswer(tx, e, p.list[:i])
+				}
+			case e.Type == procedure.CorrectionProposed:
+				err = completeProposedDay(tx, e)
 			case e.Type == procedure.CaseCorrected:
 				err = completeCorrection(tx, e)
 			case !e.Actor.IsSystem():

@@ -221,7 +221,7 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
 	t.Parallel()
 	for value, fields := range map[reflect.Type]int{
-		reflect.TypeFor[task](): 24, reflect.TypeFor[round](): 24, reflect.TypeFor[clock](): 19, reflect.TypeFor[ownDeadline](): 2,
+		reflect.TypeFor[task](): 25, reflect.TypeFor[round](): 24, reflect.TypeFor[clock](): 19, reflect.TypeFor[ownDeadline](): 2,
 	} {
 		require.Equal(t, fields, value.NumField(), value.Name())
 	}

@@ -186,7 +186,11 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	}
 	r.ended = c.now(c.ctx)
 	r.report(a)
-	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text}
+	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text, Happened: r.happened()}
+	c.lane.reached = calendar.Date{}
+	if left.Happened != nil {
+		c.lane.reached = left.Happened.Day
+	}
 	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath("cosigning-cut-short") {
 		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
 	}
@@ -256,7 +260,7 @@ func (c Case) openRound(r *round, a askOptions) bool {
 			c.fail(err)
 			return false
 		}
-		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), Rule: calendar.Within(period)}
+		req.Reckon = &activities.DeadlineInput{Anchor: c.periodStart(r.stage), Rule: calendar.Within(period)}
 	}
 	p, ok := c.resolvePlan(req, r.step+"：开启")
 	if !ok || c.isOver() || p.Merged {

@@ -160,6 +160,7 @@ func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 			piece(k)
 			k.flush(ctx) // what the piece did last is durable before the case becomes idle
+			side.endedOn = k.today()
 			left--
 			if left == 0 {
 				c.markBusy(c.lane)
@@ -174,6 +175,7 @@ func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	defer cancel()
 	c.fail(workflow.Await(ctx, func() bool { return left == 0 }))
 	c.lane.rejoin(lanes)
+	c.lane.reached = dayReachedTogether(lanes, c.today())
 }
 
 // Each runs the same function concurrently for several units.
@@ -204,7 +206,7 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 
 // finishWait blocks until an open wait ends, and records its end.
 func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
-	c.lane.wait = &w
+	c.lane.wait, c.lane.reached = &w, calendar.Date{}
 	c.waitUntil(w.Until, w.For, enough)
 	c.lane.wait = nil
 	if c.isOver() && w.What == procedure.WaitChild && !enough() {
@@ -421,7 +423,7 @@ func (c Case) waitUntil(until *time.Time, why string, enough func() bool) bool {
 		}
 		jumps := c.jumps
 		wake := func() bool { return enough() || c.isOver() || c.jumps != jumps }
-		c.parked[c.lane] = wake
+		c.parked[c.lane], c.lane.reached = wake, calendar.Date{}
 		c.markIdle(c.lane)
 		c.updateSearchIndex(c.ctx)
 		var fired bool

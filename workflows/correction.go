@@ -19,9 +19,10 @@ type correctionState struct {
 // pendingCorrection is a correction that waits for its confirmation.
 type pendingCorrection struct {
 	procedure.PendingCorrection
-	heldSince *time.Time        // since when the other tasks wait; nil: they do not
-	last      procedure.Command // the proposal or the last confirmation, with the newest assessment
-	reviews   []string          // the stages whose holders want to decide again
+	heldSince *time.Time         // since when the other tasks wait; nil: they do not
+	last      procedure.Command  // the proposal or the last confirmation, with the newest assessment
+	answer    *procedure.Command // the answer that waits in place of a correction: see proposeAnswer
+	reviews   []string           // the stages whose holders want to decide again
 	refused   bool
 	withdrawn bool
 }
@@ -142,7 +143,9 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 	switch {
 	case p.withdrawn:
 	case p.refused:
-		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Refused: true})
+		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Refused: true, Task: p.Task})
+	case p.answer != nil:
+		c.applyConfirmedAnswer(p)
 	default:
 		c.makeCorrection(p.last, procedure.SystemEngine, p.Seq, withReviews(p.last.Correction.Rework, p.reviews))
 	}
@@ -166,8 +169,12 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	if who.Review == "" {
 		stage.Options = slices.DeleteFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == procedure.Reconsider })
 	}
+	if p.answer != nil {
+		stage = stage.AsConfirmationOfDay()
+	}
+	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
 	answer := c.Decide(stage, toPeople([]procedure.Holder{who.Holder}), inSeries(""), About(who.Why),
-		Until(func() bool { return p.refused || p.withdrawn }), withCloseReason(procedure.WhyNotConfirmed))
+		Until(isMoot), withCloseReason(procedure.WhyNotConfirmed))
 	switch answer {
 	case procedure.Object:
 		p.refused = true
@@ -181,7 +188,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 func (c Case) withdrawCorrection(cmd procedure.Command) {
 	p := c.correction.pending
 	p.withdrawn = true
-	c.emit(c.ctx, procedure.CorrectionDropped, cmd.Actor, cmd.ID, procedure.Abandoned{Proposal: p.Seq})
+	c.emit(c.ctx, procedure.CorrectionDropped, cmd.Actor, cmd.ID, procedure.Abandoned{Proposal: p.Seq, Task: p.Task})
 }
 
 // makeCorrection records the correction that cmd brings, with its notices and register entries, and goes back if rework is not nil.

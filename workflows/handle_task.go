@@ -68,6 +68,10 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		if err := c.checkPrecondition(t, cmd); err != nil {
 			return err
 		}
+		if cmd.Confirmer != nil {
+			c.proposeAnswer(t, cmd)
+			return nil
+		}
 		c.applyAnswer(t, cmd)
 	}
 	return nil
@@ -202,7 +206,10 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
 		c.resumeTask(t)
 	}
-	c.noteMissedDeadline(c.ctx, t)
+	t.happened = cmd.Happened
+	if t.happened == nil || t.isLate(t.happened.Time()) {
+		c.noteMissedDeadline(c.ctx, t)
+	}
 	t.state, t.answer, t.actor, t.returnTo, t.mode = taskDone, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
 	c.noteFiling(t, cmd)
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
@@ -223,7 +230,7 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd)})
+		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd), Happened: cmd.Happened})
 	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
 		c.reopenTask(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(t.parent)

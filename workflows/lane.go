@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -25,12 +26,15 @@ type lane struct {
 	past    time.Time // its time while it catches up with an earlier pass of that section; zero otherwise
 	ended   bool      // the group of parallel lanes to which it belongs has ended
 
+	reached calendar.Date // the earlier day on which its last step happened; zero: none, or it has waited since
+	endedOn calendar.Date
+
 	wait *procedure.Waiting // the wait in which it is blocked; nil: none
 }
 
 func (l *lane) newChild() *lane {
 	l.children++
-	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l, section: l.section, past: l.past}
+	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l, section: l.section, past: l.past, reached: l.reached}
 }
 
 // rejoin marks the lanes that l has opened as ended. l is catching up only if all of them are, and then has the time of the last.

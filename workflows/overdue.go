@@ -33,8 +33,11 @@ func (t *task) isLate(now time.Time) bool {
 }
 
 // isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine was down
-// or the case had failed, does not count.
+// or the case had failed, does not count. An answer with an earlier day is judged by that day.
 func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
+	if cmd.Happened != nil {
+		return t.isLate(cmd.Happened.Time())
+	}
 	if !t.isLate(c.now(c.ctx)) {
 		return false
 	}

@@ -55,6 +55,7 @@ type task struct {
 	also     []procedure.Holder  // further assignees, if the answer names several people
 	shut     string              // why it was closed without an answer
 	cause    procedure.DropCause // the code of shut
+	happened *procedure.Happened // the earlier day of its answer
 	joins    string              // the case that the answer joins this one to
 }
 
@@ -86,6 +87,7 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 	if local := r.stage.Under(f.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}
+	e.Reached = r.lane.reached
 	if t.parent != nil {
 		e.Parent = t.parent.id
 		e.Options = procedure.SignerOptions()

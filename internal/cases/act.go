@@ -16,6 +16,7 @@ import (
 // input is what a user entered with an action. It stays in the database and never passes through the engine.
 type input struct {
 	Opinion         string
+	lateReason      string // why an answer with an earlier day is typed late
 	files           []string
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
 	persons         []procedure.PersonSeen
@@ -104,6 +105,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if no := cmp.Or(m.checkSystemAction(c), m.snapshot.May(c)); no != nil {
 		return a, no
 	}
+	if m, err = m.withEarlierDay(t, b.Answer, b.Happened); err != nil {
+		return a, err
+	}
 	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err != nil {
 		return a, err
 	}
@@ -174,6 +178,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	}
 	a.Command, a.twoPerson = c, m.twoPersonStepOf(t, c)
 	if err := s.addReassessment(ctx, m, t, &a); err != nil {
+		return a, err
+	}
+	if err := s.addEarlierDay(ctx, m, t, b, &a); err != nil {
 		return a, err
 	}
 	m.waiveOpinionForDoubt(t, &a)
@@ -315,6 +322,8 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 		return procedure.Invalidf("return.unexpected", "只有退回才需要选择环节和方式。")
 	case o.Action != procedure.ActRemoveSigner && b.Removed != "":
 		return procedure.Invalidf("signer.unexpected", "只有减签才需要选择加签人。")
+	case o.Action != procedure.ActAnswer && b.Happened != nil:
+		return errHappened("day", "只有办理才能填写实际办理日期。")
 	case o.Action != procedure.ActUrge && b.All:
 		return procedure.Invalidf("all.unexpected", "只有催办可以一次发给整个环节。")
 	case o.Action != procedure.ActExtend && b.Days != 0:

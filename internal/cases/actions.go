@@ -139,9 +139,12 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	}
 	o = m.authorize(o, m.actorForTask(t))
 	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(t)
+	if o.Allowed {
+		o.Needs.EarliestDay = m.earliestDay(t, option)
+	}
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
 		o.First, o.defaultOpinion = lacks.First, lacks.Says
-		o = o.withRefusal(lacks.Why)
+		o = m.withBlocker(o, lacks)
 		if o.defaultOpinion != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 // CheckCorrection validates the form being entered for a task: a correction (补正), or a child case's form. It never writes.
-func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage) (*procedure.Check, error) {
+func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
@@ -35,7 +35,10 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	if !m.takesForm(t) {
 		return nil, errNoCorrection
 	}
-	c, err := s.checkCorrectedForm(ctx, m, t, form)
+	if m, err = m.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
+		return nil, err
+	}
+	c, err := s.checkFormOfTask(ctx, m, t, form)
 	return &c.check, err
 }
 
@@ -135,7 +138,7 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 		w.Refused = append(w.Refused, found...)
 	}
 	c, who := answerForm{form: w.Form}, m.correctionFiler(t)
-	check, err := intake.Check(ctx, c.form, who, s.Clock.Now())
+	check, err := intake.Check(ctx, c.form, who, m.actTime())
 	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
 		return answerForm{}, err
@@ -156,10 +159,16 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
 		return answerForm{}, err
 	}
+	focused, _ := m.proc.Focus(t.Stage, t.Set, stored, stored)
+	broken, err := s.findBrokenRules(ctx, m, intake, t, focused, c.form)
+	if err != nil || len(broken) > 0 {
+		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
+		return c, err
+	}
 	if rewritesApplication(stage) {
 		c.warnings = warningsToStore(m.proc, c.check.Findings)
 	}
-	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
+	renewed, title, err := intake.File(ctx, c.form, who, m.actTime())
 	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
 	c.form, c.amended.Part = m.proc.Unfocus(t.Stage, t.Set, stored, c.form)
 	if stage.Revises() {
@@ -204,7 +213,7 @@ func (m Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
 
 // stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
 func (m Loaded) stageReachedAt(t record.Task) time.Time {
-	opened := t.OpenedAt
+	first := t
 	for _, o := range slices.Backward(m.Tasks[:max(slices.IndexFunc(m.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
 		if o.Lane != t.Lane {
 			continue
@@ -212,9 +221,12 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 		if o.Stage != t.Stage || o.Subject != t.Subject {
 			break
 		}
-		opened = o.OpenedAt
+		first = o
 	}
-	return opened
+	if !first.Reached.IsZero() {
+		return procedure.Happened{Day: first.Reached}.Time()
+	}
+	return first.OpenedAt
 }
 
 // checkAnswerForm validates the form sent with the answer o, and returns the correction. It refuses a form that is unexpected, has a
@@ -230,7 +242,7 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	if !o.Needs.Form {
 		return answerForm{}, errNoCorrection
 	}
-	c, err := s.checkCorrectedForm(ctx, m, t, form)
+	c, err := s.checkFormOfTask(ctx, m, t, form)
 	if err == nil && !c.check.OK {
 		err = cmp.Or(m.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
 	}
@@ -264,7 +276,7 @@ func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, 
 	if err != nil {
 		return nil, err
 	}
-	c, err := s.checkCorrectedForm(ctx, m, t, current)
+	c, err := s.checkFormOfTask(ctx, m, t, current)
 	if err != nil || c.check.OK {
 		return c.warnings, err
 	}

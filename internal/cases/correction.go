@@ -127,7 +127,7 @@ func (p casePast) requireNotErased(values json.RawMessage) error {
 func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
 	pending := m.Case.Correction
 	confirms := a.Command.Action == procedure.ActAnswer && a.Command.Answer != procedure.Object
-	if pending == nil || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) || !confirms {
+	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) || !confirms {
 		return nil
 	}
 	past, err := s.loadPast(ctx, m)

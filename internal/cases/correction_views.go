@@ -89,7 +89,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	}
 	if p := m.Case.Correction; p != nil {
 		proposal := past.stored[p.Seq-1]
-		view.Pending = new(m.correctionRecord(past.stored, proposal, proposal, hidden))
+		view.Pending = new(withProposedDay(m.correctionRecord(past.stored, proposal, proposal, hidden), proposal))
 		_, no := m.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
 		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, hidden)
@@ -105,6 +105,9 @@ func (m Loaded) correctionRecord(stored []procedure.Event, e, proposal procedure
 
 // describeChanges returns the values in which two forms differ, without the hidden fields; never nil.
 func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
+	if len(after) == 0 { // an answer without a form
+		return []procedure.ChangedValue{}
+	}
 	units := m.who.Units()
 	changes := m.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
 	return slices.DeleteFunc(append([]procedure.ChangedValue{}, changes...), func(c procedure.ChangedValue) bool {

@@ -91,7 +91,7 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
 		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
-		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts,
+		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, LateReason: w.lateReason,
 	})
 	if procedure.IsConcurrent(err) { // the request is checked again
 		return nil, err
@@ -112,7 +112,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	if err != nil {
 		return nil, err
 	}
-	if c.Amended != nil {
+	if c.Amended != nil || t != nil && t.Stage == procedure.ConfirmationStage {
 		s.reseatAfterFormChange(ctx, c.Case)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)

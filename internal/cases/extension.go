@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -37,6 +38,8 @@ type Blocker struct {
 	Why *procedure.Error
 	// First is nil where nothing can be done, or where another answer of the task does it.
 	First *FirstStep
+	// LastDay is set if the answer is refused only because this day has passed.
+	LastDay calendar.Date
 	// Says is a default opinion, recorded if the user types none. If it is set, Why is nil and the answer is not blocked.
 	Says string
 }

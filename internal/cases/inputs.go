@@ -44,6 +44,7 @@ type TaskAction struct {
 	Fields      json.RawMessage      `json:"fields,omitempty"`
 	Form        json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
 	Preparation *PreparationRef      `json:"preparation,omitempty" doc:"the assistant's answer that this one submits; the record names both"`
+	Happened    *HappenedInput       `json:"happened,omitempty" doc:"of an answer whose step was taken on an earlier day, where needs.earliest_day is set"`
 	Disputed    []string             `json:"disputed,omitempty" maxItems:"100" doc:"fields of the application that must be corrected, where needs.disputed is set"`
 	Target      *Target              `json:"target,omitempty"`
 	AlsoTo      []Target             `json:"also_to,omitempty" maxItems:"20" doc:"the people beside target, where needs.to.people allows several"`

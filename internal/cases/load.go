@@ -81,8 +81,9 @@ type Loaded struct {
 	Notices    []record.Notice
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
 	amendState amendmentState
-	parties    []procedure.Party // the parties that the form names
-	superseded []int             // see record.Desk
+	parties    []procedure.Party   // the parties that the form names
+	superseded []int               // see record.Desk
+	happened   *procedure.Happened // the earlier day of the answer that is being checked; nil: today
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.

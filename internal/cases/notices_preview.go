@@ -14,9 +14,10 @@ import (
 
 // PreviewInput is an answer that the user is about to give, with the form as currently filled in.
 type PreviewInput struct {
-	Answer  procedure.Answer `json:"answer" maxLength:"40"`
-	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
-	Form    json.RawMessage  `json:"form,omitempty"`
+	Answer   procedure.Answer `json:"answer" maxLength:"40"`
+	Opinion  string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
+	Form     json.RawMessage  `json:"form,omitempty"`
+	Happened *HappenedInput   `json:"happened,omitempty"`
 }
 
 // NoticePreview is the preview of a notice, shown to the person about to publish it.
@@ -39,6 +40,9 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	}
 	if no := m.requireHolder(t); no != nil {
 		return nil, no
+	}
+	if m, err = m.withEarlierDay(t, in.Answer, in.Happened); err != nil {
+		return nil, err
 	}
 	previews := []NoticePreview{}
 	intake := s.Intakes[m.Case.Kind]
@@ -68,7 +72,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
-	filed, _, err := intake.File(ctx, form, m.correctionFiler(t), s.Clock.Now())
+	filed, _, err := intake.File(ctx, form, m.correctionFiler(t), m.actTime())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
@@ -82,7 +86,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if a, err := FindAction(m.withSnapshot().TaskActions(t), procedure.ActAnswer, in.Answer); err == nil {
 		in.Opinion = a.opinionToRecord(in.Opinion)
 	}
-	before, counted, err := s.simulateEvents(ctx, m.proc, t, in)
+	before, counted, err := s.simulateEvents(ctx, m, t, in)
 	if err != nil {
 		return nil, err
 	}
@@ -130,15 +134,15 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 
 // simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It removes all
 // BallotCounted events and appends one for the extension's latest vote count, which it also returns (nil if there is none).
-func (s *Service) simulateEvents(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
-	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
+func (s *Service) simulateEvents(ctx context.Context, m Loaded, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
+	answered := procedure.NewEvent(procedure.TaskAnswered, m.actTime(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
 	answered.Note = strings.TrimSpace(in.Opinion)
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err
 	}
 	isCount := func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }
 	before = append(slices.DeleteFunc(before, isCount), answered)
-	lastCount := s.extension(p).LastCount
+	lastCount := s.extension(m.proc).LastCount
 	if lastCount == nil {
 		return before, nil, nil
 	}

@@ -3,6 +3,7 @@ package cases
 import (
 	"encoding/json"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -117,21 +118,23 @@ type ActionView struct {
 
 // Needs describes the input that an action requires.
 type Needs struct {
-	Opinion    bool        `json:"opinion"`
-	Attachment bool        `json:"attachment"`
-	Target     bool        `json:"target"`
-	ReturnTo   []StageRef  `json:"return_to,omitempty"`
-	Ground     []Ground    `json:"ground,omitempty"`
-	Removable  []TaskRef   `json:"removable,omitempty"`
-	Days       int         `json:"days,omitempty"`     // the longest extension or display
-	Period     string      `json:"period,omitempty"`   // Days in words: 5 个工作日
-	Notice     []NoticeRef `json:"notice,omitempty"`   // the notices that can be displayed again
-	Form       bool        `json:"form,omitempty"`     // the application itself can be corrected with the answer
-	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
-	Least      int         `json:"least,omitempty"`    // the fewest days of display that repair the defect
-	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
-	Revises    bool        `json:"revises,omitempty"`  // this answer must change the form; the task's other answers do not change it
-	Join       bool        `json:"join,omitempty"`     // the answer must name the case to join
+	Opinion     bool          `json:"opinion"`
+	Attachment  bool          `json:"attachment"`
+	Target      bool          `json:"target"`
+	ReturnTo    []StageRef    `json:"return_to,omitempty"`
+	Ground      []Ground      `json:"ground,omitempty"`
+	Removable   []TaskRef     `json:"removable,omitempty"`
+	Days        int           `json:"days,omitempty"`     // the longest extension or display
+	Period      string        `json:"period,omitempty"`   // Days in words: 5 个工作日
+	Notice      []NoticeRef   `json:"notice,omitempty"`   // the notices that can be displayed again
+	Form        bool          `json:"form,omitempty"`     // the application itself can be corrected with the answer
+	Disputed    bool          `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
+	Least       int           `json:"least,omitempty"`    // the fewest days of display that repair the defect
+	Told        bool          `json:"told,omitempty"`     // the resident reads the opinion
+	Revises     bool          `json:"revises,omitempty"`  // this answer must change the form; the task's other answers do not change it
+	Join        bool          `json:"join,omitempty"`     // the answer must name the case to join
+	EarliestDay calendar.Date `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
+	EarlierOnly bool          `json:"earlier_only,omitempty" doc:"the last day for the answer has passed: it is taken only with an earlier day"`
 	// Opens is the procedure of a child case. The answer comes with its form, which /tasks/{id}/check validates.
 	Opens procedure.Kind `json:"opens,omitempty"`
 	// To limits the target of an answer (派单): the post, and the levels of the units that have it.

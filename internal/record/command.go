@@ -25,6 +25,8 @@ type Command struct {
 	Files   []string          `json:"files,omitempty"`
 	Papers  []procedure.Paper `json:"papers,omitempty"` // those of Files that fields of the form list
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
+	// LateReason says why an answer with an earlier day was typed late.
+	LateReason string `json:"late_reason,omitempty"`
 	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice that it corrects.

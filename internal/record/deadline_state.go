@@ -19,7 +19,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	}
 	awaited := slices.ContainsFunc(waits, d.isAwaitedBy)
 	dropped := slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded })
-	early := d.Stopped.Before(d.Deadline.Due)
+	early := d.Stopped.Before(d.Deadline.Due) || d.isMetOnEarlierDay(tasks)
 	switch {
 	case early && (awaited || dropped):
 		return "中途停止"
@@ -29,6 +29,16 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 		return "已届满"
 	}
 	return "到期后结束"
+}
+
+// isMetOnEarlierDay reports whether the last task on the deadline's clock was done in time, on a day before its answer was typed.
+func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
+	for _, t := range slices.Backward(tasks) {
+		if t.Clock == d.Clock && t.State == TaskDone {
+			return !t.HappenedOn.IsZero() && !t.HappenedOn.End().After(d.Deadline.Due)
+		}
+	}
+	return false
 }
 
 // isAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.

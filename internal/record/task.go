@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -65,6 +66,8 @@ type Task struct {
 	ActorUser   string                `json:"actor_user,omitempty"`
 	ActorFor    string                `json:"actor_for,omitempty"` // whom the actor represented (代理)
 	Late        bool                  `json:"late,omitempty"`
+	HappenedOn  calendar.Date         `json:"happened_on,omitzero" doc:"the day of its step, if that is before the answer was typed"`
+	Reached     calendar.Date         `json:"reached,omitzero" doc:"the day of the previous step, if that is before the task opened"`
 	WhyClosed   string                `json:"why_closed,omitempty"`
 	DropCause   procedure.DropCause   `json:"drop_cause,omitempty" doc:"the code of why_closed; tasks of earlier releases have none"`
 	Seq         int64                 `json:"seq"` // event that changed it last

@@ -137,12 +137,14 @@ var (
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期和候选人", Undated: "另行选举最迟在选举日后 10 日",
-		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
+		NoEarlierDay: true,
+		RecusalRule:  candidatesRecuse,
+		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
 		Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
-		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
+		NoEarlierDay: true,
+		Editing:      procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
 		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",

@@ -19,6 +19,8 @@ type Draft struct {
 	Chosen map[string]calendar.Date `json:"chosen,omitempty"`
 	// RollFor is the election day for which the roll of voters was published, when the election has been postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
+	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections count from that day.
+	RollTypedOn calendar.Date `json:"-"`
 	// Renewed is true if the roll is published a second time, or has been, whatever the election day is now.
 	Renewed bool `json:"renewed,omitempty"`
 	// Running plans an election that is under way: a window begins no earlier than today, nor than its notice.

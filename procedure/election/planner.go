@@ -124,6 +124,9 @@ func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)
 	from := k.step(r.after).Day
+	if r.key == "objection" {
+		from = laterOf(from, k.draft.RollTypedOn)
+	}
 	s.Basis, s.Earliest, s.Counted = basis, from, from.AddDays(n)
 	rule := calendar.Within(calendar.Days(n))
 	if r.fixed {

@@ -16,9 +16,10 @@ import (
 type State struct {
 	electing.State
 	// recorded is the form as the last answer has left it; zero while it is as it was filed.
-	recorded Form
-	repeat   *Repeat     // nil: it repeats no void election
-	steps    []takenStep // in order
+	recorded    Form
+	repeat      *Repeat       // nil: it repeats no void election
+	steps       []takenStep   // in order
+	rollTypedOn calendar.Date // see Draft.RollTypedOn
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll      Form
@@ -85,6 +86,9 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 		s.applyEntry(p.Stage)
 	case procedure.Left:
 		s.applyExit(p, calendar.DateOf(m.At))
+		if p.Stage == Roll.Name && p.Happened != nil {
+			s.rollTypedOn = calendar.DateOf(m.Typed)
+		}
 	case procedure.Counted:
 		if p.Ballot != lastBallot {
 			s.decidedEarlier = s.decided

@@ -37,7 +37,11 @@ type intake struct {
 // Intake returns the functions that validate this version's forms, convert them to filings, and read their parties and communities.
 func (p *Published) Intake(r Reads) procedure.Intake {
 	i := intake{r, p}
-	return procedure.Intake{Check: i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned}
+	return procedure.Intake{
+		// A revision may change which fields the applicant would have been asked for, and may name a unit that he could not.
+		StepRules: procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
+		Check:     i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned,
+	}
 }
 
 // fieldLimits are the default and the maximum limit of each field type.

@@ -18,6 +18,10 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
+		// The survey belongs to its round, and the mandate to whoever acts. The workflow moves planned days to lawful ones.
+		StepRules: procedure.StepRules{
+			Fields: []string{"survey", "asked", "heard"}, Codes: []string{"purchase.start", "purchase.intent", "purchase.term_early", "purchase.agency"},
+		},
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
 		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,

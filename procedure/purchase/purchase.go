@@ -87,8 +87,9 @@ var (
 			{Answer: procedure.Object, Label: "不需要", Said: "不需要", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"need"}},
 		}}
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within: Workdays("needing"), RemindDays: 3,
+		NoEarlierDay: true,
+		Basis:        newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
+		Within:       Workdays("needing"), RemindDays: 3,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},

@@ -111,7 +111,7 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*r
 }
 
 func (s *Service) checkCorrectedForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
-	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form))
+	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form, in.Body.Happened))
 }
 
 func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -16,8 +17,9 @@ type DistrictPath struct {
 
 // CheckInput is a form to validate.
 type CheckInput struct {
-	Form  json.RawMessage `json:"form"`
-	Draft string          `json:"draft,omitempty" maxLength:"80"`
+	Form     json.RawMessage      `json:"form"`
+	Happened *cases.HappenedInput `json:"happened,omitempty" doc:"of the answer to a task: see its action"`
+	Draft    string               `json:"draft,omitempty" maxLength:"80"`
 }
 
 // NewDraft is a request to create a draft.

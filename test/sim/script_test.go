@@ -121,10 +121,11 @@ func openTask(c *Case, stage string) cases.TaskView {
 
 // reply is who gives an answer, and with what. Empty members are not sent.
 type reply struct {
-	by      *Actor // nil: a holder of the task's post
-	opinion string
-	form    Object
-	attach  bool // a new file
+	by       *Actor // nil: a holder of the task's post
+	opinion  string
+	form     Object
+	attach   bool   // a new file
+	happened string // an earlier day of the step
 }
 
 // sendAnswer answers the first open task of a stage.
@@ -139,6 +140,9 @@ func sendAnswer(c *Case, stage string, answer procedure.Answer, r reply) *Respon
 	}
 	if r.form != nil {
 		body["form"] = r.form
+	}
+	if r.happened != "" {
+		body["happened"] = Object{"day": r.happened, "reason": "当天已经办了，经办人外出"}
 	}
 	if r.attach {
 		body["files"] = []string{r.by.Attach()}

@@ -26,11 +26,12 @@ var schemeFields = []string{"mode", "chairs", "vices", "members", "size", "sitti
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
 var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
-	Editing:    procedure.Editing{Corrects: true, Asks: schemeFields},
-	Seat:       procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
-	EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
-	Basis:      procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
-	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
+	NoEarlierDay: true,
+	Editing:      procedure.Editing{Corrects: true, Asks: schemeFields},
+	Seat:         procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
+	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+	Basis:        procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
+	Within:       &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
 // stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.

@@ -23,7 +23,8 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
+		StepRules: procedure.StepRules{Fields: []string{"next", "hours"}}, // another ballot has its own
+		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
 	}
 }

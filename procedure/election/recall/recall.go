@@ -56,7 +56,8 @@ var (
 	Count     = forRecall(election.Count)
 	Witnesses = forRecall(election.Witnessing)
 	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
-		Basis: procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限",
+		NoEarlierDay: true,
+		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限",
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"next"}, Writes: []string{"hours"}},
 		RecusalRule: concerned,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}

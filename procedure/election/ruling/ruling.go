@@ -72,8 +72,9 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Options: []procedure.Option{unchanged,
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
 	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
-		Basis:   procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
-		Undated: "查清以后及时认定", RecusalRule: interestedRecuse,
+		NoEarlierDay: true,
+		Basis:        procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
+		Undated:      "查清以后及时认定", RecusalRule: interestedRecuse,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
 			Irrevocable: true},
 		Options: []procedure.Option{
@@ -85,8 +86,9 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 
 // Repeat sets the day on which a void election is held again.
 var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "重新选举", Does: "登记居民代表会议定下的日期，发起重新选举", Seat: street, EscalateTo: district,
-	Basis:  procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
-	Within: &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
+	NoEarlierDay: true,
+	Basis:        procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
+	Within:       &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
 	Editing:     procedure.Editing{Corrects: true, Asks: []string{"day"}, Irrevocable: true},
 	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{

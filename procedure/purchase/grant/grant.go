@@ -80,7 +80,8 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, termFields...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Screening = procedure.Stage{Name: "screening", Title: "资格初审", Segment: "评审", Does: "开启申报书，逐份初审", Seat: office, EscalateTo: head,
-		Basis: PlatformBasis("截止后 5 个工作日内"), Within: purchase.Workdays("screening"), RemindDays: 1,
+		NoEarlierDay: true,
+		Basis:        PlatformBasis("截止后 5 个工作日内"), Within: purchase.Workdays("screening"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"proposals"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "初审完成", Said: "已初审", Effect: procedure.Forward, Then: []string{"review"}},

@@ -317,17 +317,18 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	return rest.Answer(ElectionTrial{Day: day.String(), Line: then.Line, Moves: now.plan.Moves(then.Plan), Findings: then.Plan.Findings}), nil
 }
 
-// checkLegalDeadline returns the schedule's blocking finding on a step of stage whose last lawful day has passed, or the zero value.
-func (s *Service) checkLegalDeadline(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
+// findPassedDeadline returns the Blocker of a stage whose last lawful day has passed, or the zero Blocker.
+func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) (cases.Blocker, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
-		return procedure.BlockReason{}, err
+		return cases.Blocker{}, err
 	}
 	p, err := s.loadSchedule(ctx, kase)
 	for _, f := range p.findings {
 		if step, _ := p.plan.Step(f.Field); f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
-			return procedure.BlockReason{Code: f.Code, Why: f.Message}, nil
+			first := &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}
+			return cases.Blocker{Why: procedure.Conflictf(f.Code, "%s", f.Message), First: first, LastDay: step.Latest}, nil
 		}
 	}
-	return procedure.BlockReason{}, err
+	return cases.Blocker{}, err
 }

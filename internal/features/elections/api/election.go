@@ -148,7 +148,17 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
-		reason, first, err := s.checkPrecondition(ctx, t.Case, t.Stage, option.Requires)
+		if option.Requires == electing.OnDays {
+			passed, err := s.findPassedDeadline(ctx, t.Case, t.Stage)
+			if passed.Why != nil {
+				blocked[option.Answer] = passed
+			}
+			if err != nil {
+				return nil, err
+			}
+			continue
+		}
+		reason, first, err := s.checkPrecondition(ctx, t.Case, option.Requires)
 		if err != nil {
 			return nil, err
 		}
@@ -172,14 +182,11 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 }
 
 // checkPrecondition returns why the precondition named by on is not met (zero if it is), and a link to the page where it can be met.
-func (s *Service) checkPrecondition(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
+func (s *Service) checkPrecondition(ctx context.Context, number string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
 		h, err = procedure.AsBlockReason(s.checkSheetsReady(ctx, number))
 		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
-	case electing.OnDays:
-		h, err = s.checkLegalDeadline(ctx, number, stage)
-		return h, &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}, err
 	case electing.OnElectorate:
 		f, err := s.loadRollAccess(ctx, number)
 		if err != nil {

@@ -1,0 +1,164 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// An answer may say that its step happened on an earlier day than it is typed. That day is then the present for its checks and its
+// deadline. If only that day makes it timely, the answer waits for the superior's confirmation, as a correction does.
+
+// HappenedInput is the day on which a step was taken.
+type HappenedInput struct {
+	Day    string `json:"day" maxLength:"10" doc:"civil day, from needs.earliest_day to today"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"why it is typed late; required for an answer with a day before today"`
+}
+
+// earlierDayHint is added to a refusal that an earlier day would avoid.
+const earlierDayHint = "这一步已经按时办过、只是没有及时登记的，请填写「实际办理日期」，由上级确认。"
+
+// actTime returns the time for which an answer is checked: its earlier day, or else now.
+func (m Loaded) actTime() time.Time {
+	if m.happened != nil {
+		return m.happened.Time()
+	}
+	return m.now
+}
+
+// earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is zero if the
+// answer can have no day but today.
+func (m Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
+	stage, _ := m.proc.Stage(t.Stage)
+	day := cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt))
+	isReport := t.Set.Period != "" // it is handed in here
+	if !m.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport || !day.Before(calendar.DateOf(m.now)) {
+		return calendar.Date{}
+	}
+	return day
+}
+
+// earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
+func (m Loaded) earliestDayOfTask(t record.Task, answer procedure.Answer) (day calendar.Date) {
+	for _, option := range t.Answers() {
+		if answer == procedure.NoAnswer || answer == option.Answer {
+			day = cmp.Or(day, m.earliestDay(t, option))
+		}
+	}
+	return day
+}
+
+// withEarlierDay returns m for an answer to t that happened on the day in names. It refuses a day that the answer cannot have.
+func (m Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *HappenedInput) (Loaded, error) {
+	if in == nil {
+		return m, nil
+	}
+	day, err := calendar.ParseDate(in.Day)
+	today, earliest := calendar.DateOf(m.now), m.earliestDayOfTask(t, answer)
+	switch {
+	case err != nil:
+		return m, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
+	case day == today:
+		return m, nil
+	case day.After(today):
+		return m, errHappened("day", "「实际办理日期」不能晚于今天。")
+	case earliest.IsZero():
+		return m, errHappened("day", "这一步不能填写更早的日期：它是在平台上办理的，或者今天才到这一步。")
+	case day.Before(earliest):
+		return m, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件那一天才到这一步。")
+	}
+	m.happened = &procedure.Happened{Day: day}
+	return m, nil
+}
+
+func errHappened(field, message string) *procedure.Error {
+	no := procedure.Invalidf("happened."+field, "%s", message)
+	no.Fields = []procedure.FieldError{{Path: no.Code, Code: no.Code, Message: message}}
+	return no
+}
+
+// withBlocker returns the answer o, refused by b unless it happened by b.LastDay.
+func (m Loaded) withBlocker(o Action, b Blocker) Action {
+	earliest := o.Needs.EarliestDay
+	if b.LastDay.IsZero() || earliest.IsZero() || earliest.After(b.LastDay) {
+		return o.withRefusal(b.Why)
+	}
+	o.Needs.EarlierOnly = true
+	if m.happened != nil && m.happened.Day.After(b.LastDay) {
+		return o.withRefusal(b.Why)
+	}
+	if m.happened != nil {
+		return o
+	}
+	hinted := *b.Why
+	hinted.Message = procedure.FullStop(hinted.Message) + earlierDayHint
+	return o.withRefusal(&hinted)
+}
+
+// checkFormOfTask is checkCorrectedForm, with earlierDayHint added to the first blocking finding that an earlier day would avoid.
+func (s *Service) checkFormOfTask(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+	c, err := s.checkCorrectedForm(ctx, m, t, sent)
+	earliest := m.earliestDayOfTask(t, procedure.NoAnswer)
+	if err != nil || c.check.OK || m.happened != nil || earliest.IsZero() {
+		return c, err
+	}
+	m.happened = &procedure.Happened{Day: earliest}
+	then, err := s.checkCorrectedForm(ctx, m, t, sent)
+	if procedure.AsError(err) != nil { // that day is no way out
+		return c, nil
+	}
+	isAvoided := func(f procedure.Finding) bool { return IsBlocking(f) && !hasBlockLike(then.check.Findings, f) }
+	if i := slices.IndexFunc(c.check.Findings, isAvoided); i >= 0 {
+		c.check.Findings[i].Message = procedure.FullStop(c.check.Findings[i].Message) + earlierDayHint
+	}
+	return c, err
+}
+
+// addEarlierDay puts the earlier day of the valid answer b, if it has one, into a. It names the superior as confirmer if the answer
+// would be late or refused today.
+func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b TaskAction, a *Prepared) error {
+	if m.happened == nil {
+		return nil
+	}
+	a.Command.Happened, a.Input.lateReason = m.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
+	if a.Input.lateReason == "" {
+		return errHappened("reason", "请写明没有及时登记的原因。")
+	}
+	turnsTimely := a.action.Needs.EarlierOnly || t.Due != nil && m.actTime().Before(*t.Due) && !m.now.Before(*t.Due)
+	if !turnsTimely {
+		today := m
+		today.happened = nil
+		_, err := s.checkAnswerForm(ctx, today, t, a.action, b.Form)
+		if procedure.AsError(err) == nil {
+			return err
+		}
+	}
+	by := a.Command.Actor
+	search := assessment{Service: s, casePast: casePast{Loaded: m}, impact: impact{by: by}}
+	superior, err := search.findAbove(ctx, procedure.Holder{Unit: by.Unit, Role: by.Role}, t.Stage)
+	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(m.happened.Day.Long()) + "办的"
+	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
+	if no := m.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
+		return no
+	}
+	return err
+}
+
+// withProposedDay returns the record r of a proposal, completed if the proposal is an answer with an earlier day.
+func withProposedDay(r CorrectionRecord, proposal procedure.Event) CorrectionRecord {
+	var p procedure.Proposal
+	if json.Unmarshal(proposal.Data, &p) != nil || p.Happened == nil {
+		return r
+	}
+	formatDay := func(d calendar.Date) string { return procedure.WithoutWeekdays(d.Long()) }
+	day := procedure.ChangedValue{Title: "办理日期", Was: formatDay(calendar.DateOf(proposal.At)), Now: formatDay(p.Happened.Day)}
+	r.Reason, r.Changes = p.Happened.Reason, slices.Insert(r.Changes, 0, day)
+	return r
+}

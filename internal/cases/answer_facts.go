@@ -1,0 +1,89 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Rules hold for facts, not for stages: an answer that changes what an earlier entry has settled must meet that entry's rules too. As
+// for a correction, each entry is checked with and without the change, and only the differences count. See procedure.StepRules.
+
+// findBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t changes the form before
+// to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
+func (s *Service) findBrokenRules(ctx context.Context, m Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
+) ([]procedure.Finding, error) {
+	stage, _ := m.proc.Stage(t.Stage)
+	changed := intake.StepRules.ChangedFacts(m.proc, stage, before, after)
+	if len(changed) == 0 {
+		return nil, nil
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	before, after = past.form, m.proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
+	a := assessment{Service: s, casePast: past}
+	var broken []procedure.Finding
+	for _, e := range past.entriesWithRules(t.Stage) {
+		found, err := a.recheckEntry(ctx, e, before, after)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range found {
+			if field, _, _ := strings.Cut(f.Field, "."); !slices.Contains(changed, field) {
+				f.Field = changed[0] // where the user can mend it
+			}
+			if !slices.Contains(intake.StepRules.Codes, f.Code) && !hasBlockLike(broken, f) {
+				broken = append(broken, f)
+			}
+		}
+	}
+	return broken, nil
+}
+
+// entriesWithRules returns the last entry of each stage but current whose rules outlast it, the latest first. The filing counts unless
+// its form was derived from a parent case, and so never checked.
+func (p casePast) entriesWithRules(current string) (entries []entry) {
+	seen := []string{current}
+	for _, e := range slices.Backward(p.entries[1:]) {
+		stage, known := p.proc.Stage(e.task.Stage)
+		if known && stage.HasRulesForFacts() && !slices.Contains(seen, stage.Name) {
+			entries, seen = append(entries, e), append(seen, stage.Name)
+		}
+	}
+	if p.intake.ChildForm != nil && p.progress.Pinned.Parent != nil {
+		return entries
+	}
+	return append(entries, p.entries[0])
+}
+
+// recheckEntry returns the blocking findings that the rules of e raise for the form after and not for before, both on e's day and today.
+func (a *assessment) recheckEntry(ctx context.Context, e entry, before, after json.RawMessage) ([]procedure.Finding, error) {
+	earlier := slices.DeleteFunc(slices.Clone(a.events[:e.Seq-1]), func(o procedure.Event) bool { return o.Type == procedure.CaseCorrected })
+	previous := procedure.Past{Case: a.Case.Number, Events: earlier, Form: procedure.FormBefore(a.events, e.Seq)}
+	a.current, a.was, a.is = e, variant{form: before, previous: previous}, variant{form: after, previous: previous}
+	then, err := a.findNewBlocks(ctx, e.At)
+	if err != nil || len(then) == 0 {
+		return nil, err
+	}
+	today, err := a.findNewBlocks(ctx, a.now)
+	return slices.DeleteFunc(today, func(f procedure.Finding) bool { return !hasBlockLike(then, f) }), err
+}
+
+// findNewBlocks returns the blocking findings that the current entry has at now only in the changed variant.
+func (a *assessment) findNewBlocks(ctx context.Context, now time.Time) ([]procedure.Finding, error) {
+	was, is, err := a.checkBoth(ctx, now)
+	isOld := func(f procedure.Finding) bool { return !IsBlocking(f) || hasBlockLike(was.check.Findings, f) }
+	return slices.DeleteFunc(is.check.Findings, isOld), err
+}
+
+// hasBlockLike reports whether found has a blocking finding with the code and the field of f.
+func hasBlockLike(found []procedure.Finding, f procedure.Finding) bool {
+	return slices.ContainsFunc(found, func(o procedure.Finding) bool { return IsBlocking(o) && o.Code == f.Code && o.Field == f.Field })
+}

@@ -1,0 +1,75 @@
+package procedure
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Happened says that a step was taken on an earlier day than its answer was typed. Event.At stays the time of typing.
+type Happened struct {
+	Day calendar.Date `json:"day"`
+	// Reason says why it was typed late. It does not pass through the workflow: the recorder adds it to the event.
+	Reason string `json:"reason,omitempty"`
+}
+
+// Time returns the moment that stands for the day: its last second, so that a deadline within the day counts as missed.
+func (h Happened) Time() time.Time { return h.Day.End().Add(-time.Second) }
+
+// remark returns the log's clause about the day, or "" if h is nil.
+func (h *Happened) remark() string {
+	if h == nil {
+		return ""
+	}
+	text := "实际办理日期：" + WithoutWeekdays(h.Day.Long()) + "，事后登记"
+	if h.Reason != "" {
+		text += "（" + h.Reason + "）"
+	}
+	return "。" + text
+}
+
+// AllowsEarlierDay reports whether an answer records something that was done outside the platform, and so may have happened before
+// it is typed. Decisions, opinions, revised applications and notices that exist only here are done by typing them.
+func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
+	onPaper := p.Board == Elections // its notices hang on the community's board
+	switch {
+	case s.NoEarlierDay, s.Amends != nil, s.System != "", s.Silence != Duty, s.Sign != Single && s.Sign != Any:
+		return false
+	case o.Effect != Forward, o.To != nil, o.Opens != nil, o.Joins, o.Revises, o.Resident != "":
+		return false
+	case onPaper:
+		return o.Answer == Submit || o.Answer == Publish
+	case o.Requires != "", slices.Contains(s.Writes, Application), len(s.Writes) > 0 && len(s.Asks) == 0:
+		return false
+	}
+	return slices.Contains([]Answer{Submit, CarriedOut, Paid, Received}, o.Answer)
+}
+
+// CountsFromEarlierDay reports whether the stage's period runs from the day on which the previous step happened. A period in which
+// others may speak runs from the day on which they are asked.
+func (s Stage) CountsFromEarlierDay() bool {
+	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
+	return s.Silence == Duty && s.Sign != Collect && s.Sign != ByQuorum && !asksResident
+}
+
+// happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.
+func happenedOf(payload any) *Happened {
+	switch p := payload.(type) {
+	case Answered:
+		return p.Happened
+	case Left:
+		return p.Happened
+	}
+	return nil
+}
+
+// AsConfirmationOfDay returns the confirmation stage worded for an answer that names an earlier day.
+func (s Stage) AsConfirmationOfDay() Stage {
+	s.Title, s.Does = "确认办理日期", "核实并确认实际办理的日期"
+	s.Options = []Option{
+		{Answer: Agree, Label: "情况属实", Said: "日期属实", Effect: Forward, After: "这一步按实际办理的日期登记，办件接着办理"},
+		{Answer: Object, Label: "不予确认", Said: "不予确认", Effect: Stop, Opinion: true, After: "这一步不登记，待办仍由原办理人办理"},
+	}
+	return s
+}

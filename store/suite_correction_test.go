@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 	"gongzhi/procedure/blocks"
 	"gongzhi/store/storetest"
 )
@@ -75,6 +76,7 @@ func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Comma
 
 // A closed case takes a correction with a second person, and stays closed on its day. A rebuild gives the same projections.
 func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
+	b = b.Reopen(t, storetest.WithCatalog(admission.Procedure())) // for the index of the form
 	ctx, c := t.Context(), newClosedCase(t, b)
 	before := c.desk().Case
 	storetest.Refused(t, c.apply(c.store("copy", procedure.ActCopy, storetest.Initiator, nil)), procedure.CaseOver().Code)

@@ -148,7 +148,7 @@ func TestAPrivateValueOfAClosedCaseIsCorrectedInSecretUntilItIsErased(t *testing
 		home := w.Communities[0]
 		r := relief{w, kind, only(w, home.Code, procedure.CommunityDirector), only(w, home.Parent, procedure.StreetOffice), only(w, home.Parent, procedure.StreetHead)}
 		c := mustFile(r.director, kind, sampleform.Override(r.form(r.director.Attach()), Object{"matter": "住院救助"}))
-		r.answer(r.office, procedure.Agree, nil).Must()
+		r.answer(r.office, procedure.Agree, wholeForm(c, Object{})).Must()
 		r.answer(r.head, procedure.Agree, nil).Must()
 		require.False(t, c.Open())
 

@@ -250,6 +250,7 @@ func (s *script) party() {
 	const secretary = "sq0102.duan"
 	s.partyElection("party", shiliu, secretary, civil("2026-12-23"), 36, 33, 30, 28, 26, 18)
 	s.on("party", civil("2026-12-23"), fills(secretary, "session", "submit", fields{"secretary": voterName(shiliu.code, 50)}), says(shiliu.street, "approval", "agree"),
+		corrects(secretary, "votes", shiliu.votes("", 50, 36, 33, 30, 28, 26, 17)["votes"], procedure.Reconsider), says(shiliu.street, "approval", "agree"),
 		says(secretary, "handover", "submit"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
 }
 

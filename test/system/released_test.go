@@ -164,29 +164,28 @@ func (w *town) continueReleased(t *testing.T, k kept) {
 	require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
 }
 
-// correctReleased corrects a value in a running admission of a release and, if the release has them, in a Party election that must go
-// back for it and in a closed departure. The running cases then go on as if nothing had happened.
+// correctReleased corrects a value in a running admission of a release, and in a closed departure if the release has one. The story
+// of the Party election has a correction that goes back.
 func (w *town) correctReleased(t *testing.T, k kept) {
 	t.Helper()
-	w.correct(t, "tjj.sun", k.Cases["joint-review"], "contact", "示例-孙更正")
-	party := k.Stories["party"]
-	if party == "" {
-		return
+	w.correct(t, "tjj.sun", k.Cases["joint-review"], "contact", "示例-孙更正", procedure.Agree)
+	if closed := k.Stories["departure ended"]; closed != "" {
+		w.correct(t, chaosheng.street, closed, "proof", "辞职书（更正）", procedure.Agree)
 	}
-	w.correct(t, shiliu.street, party, "departments", []string{"XW-ZZB", w.as(t, "jw.cao").seat.Unit})
-	w.answer(t, "jw.cao", party, "vetting", procedure.Agree, "")
-	w.answer(t, shiliu.street, party, "approve", procedure.Agree, "")
-	w.task(t, party, "meeting", "sq0102.duan")
-	w.correct(t, chaosheng.street, k.Stories["departure ended"], "proof", "辞职书（更正）")
 }
 
-// correct has a user correct a field, and everybody who is asked agree. The form must then have the value.
-func (w *town) correct(t *testing.T, login, number, field string, value any) {
+// corrects is town.correct as an act of a story.
+func corrects(login, field string, value any, confirmation procedure.Answer) scriptAct {
+	return func(t *testing.T, c scriptCase) { c.correct(t, login, c.number(), field, value, confirmation) }
+}
+
+// correct has a user correct a field, and everybody who is asked give the confirmation. The form must then have the value.
+func (w *town) correct(t *testing.T, login, number, field string, value any, confirmation procedure.Answer) {
 	t.Helper()
 	w.as(t, login).post(t, "/cases/"+number+"/corrections", fields{"values": fields{field: value}, "reason": "录入时写错了。"}, nil)
 	for _, task := range w.look(t, number).Tasks {
 		if task.Stage == procedure.ConfirmationStage && task.Unfinished() {
-			w.answer(t, loginOf(t, task.Holder), number, task.Stage, procedure.Agree, "")
+			w.answer(t, loginOf(t, task.Holder), number, task.Stage, confirmation, "")
 		}
 	}
 	var d struct {

@@ -23,8 +23,12 @@ type Correction struct {
 	Confirmers  []Confirmer     `json:"confirmers,omitempty"` // none: it takes effect at once
 	Rework      *Rework         `json:"rework,omitempty"`     // nil: the path stands
 	// Notices are the correction notices to publish. The recorder adds their texts from the stored command.
-	Notices []Posted     `json:"notices,omitempty"`
-	Entries []Registered `json:"entries,omitempty"` // the register entries to write again
+	Notices []Posted       `json:"notices,omitempty"`
+	Entries []Registered   `json:"entries,omitempty"` // the register entries to write again
+	Letters []IssuedLetter `json:"letters,omitempty"` // the letters to issue again
+	// Lanes are the corrected values that lanes have entered, and Units the units whose entries had the slips.
+	Lanes []LaneFacts `json:"lanes,omitempty"`
+	Units []string    `json:"units,omitempty"`
 	// AffectsResult marks the correction of a closed case that might have ended otherwise. Its result stands.
 	AffectsResult bool `json:"affects_result,omitempty"`
 }
@@ -49,6 +53,7 @@ type Confirmer struct {
 type Rework struct {
 	Stages  []string `json:"stages,omitempty"`  // are asked again
 	Notices []string `json:"notices,omitempty"` // by Posted.What: are published and displayed again
+	Lines   []string `json:"lines,omitempty"`   // of a definition: are evaluated and carried out again
 }
 
 // Proposal is the payload of CorrectionProposed. The event's Fields are the form as the proposer wants it.

@@ -21,6 +21,9 @@ type CorrectionRules struct {
 	Finals       []Final
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
 	Instead string
+	// Trace is set for a definition, which declares no sections, consequences or finals. Traced is the Sequel.Section of one correction.
+	Trace  Tracer
+	Traced []string
 }
 
 // Trigger selects corrections by what they change, and by how far the case has come.
@@ -88,16 +91,24 @@ func shareElement(a, b []string) bool {
 func (r CorrectionRules) FindFinal(fields, facts []string, now Progress) *Error {
 	for _, f := range r.Finals {
 		if f.Matches(fields, facts, now) {
-			return Conflictf("correction.final", "%s，不能再更正（%s）。%s", f.Why, f.Basis.Text, FullStop(f.Instead))
+			return f.Refusal()
 		}
 	}
 	return nil
+}
+
+// Refusal returns the refusal of a correction after the point of no return.
+func (f Final) Refusal() *Error {
+	return Conflictf("correction.final", "%s，不能再更正（%s）。%s", f.Why, f.Basis.Text, FullStop(f.Instead))
 }
 
 // OpenSection returns the stages of the section in which a running case stands, or nil.
 func (r CorrectionRules) OpenSection(p Procedure, h History) []string {
 	if h.Closing != nil {
 		return nil
+	}
+	if r.Traced != nil {
+		return r.Traced
 	}
 	for _, entry := range slices.Backward(h.Entries) {
 		if stage, _ := p.Stage(entry.Stage); stage.Amends != nil {

@@ -20,6 +20,8 @@ type IssuedLetter struct {
 	Values  map[string]string `json:"values,omitempty"`
 	Private []string          `json:"private,omitempty"`
 	Tables  []string          `json:"tables,omitempty"` // the fields of rows that are not private
+	// First is the event of the letter that a correction issues again. The answers that it quotes are those before that event.
+	First int64 `json:"first,omitempty"`
 }
 
 // The parts of a stage's last answer that a letter can quote, as {stage.opinion}.

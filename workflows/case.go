@@ -302,7 +302,8 @@ func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *proced
 		return nil
 	}
 	community := ""
-	if at.Revises() && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, f.facts.Communities) {
+	moves := at.Revises() || cmd.Correction != nil && f.filing.Definition != ""
+	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, f.facts.Communities) {
 		community = facts.Communities[0]
 	}
 	f.facts, f.filing.Facts = facts, a.Facts

@@ -14,6 +14,8 @@ type correctionState struct {
 	pending   *pendingCorrection
 	lastMove  int64 // the last event that an assessment must have seen
 	followers []func(Case, procedure.Correction)
+	// goesBackItself is set if a follower makes the case go back, so that it needs no section.
+	goesBackItself bool
 }
 
 // pendingCorrection is a correction that waits for its confirmation.
@@ -69,7 +71,7 @@ func (c Case) checkAssessment(cmd procedure.Command) error {
 	case a == nil:
 	case a.Base < c.correction.lastMove:
 		return procedure.AssessmentOutdated()
-	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil:
+	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil && !c.correction.goesBackItself:
 		return procedure.CannotGoBack("")
 	}
 	return nil
@@ -159,7 +161,7 @@ func withReviews(rework *procedure.Rework, reviews []string) *procedure.Rework {
 	if rework == nil {
 		return &procedure.Rework{Stages: reviews}
 	}
-	return &procedure.Rework{Stages: slices.Concat(rework.Stages, reviews), Notices: rework.Notices}
+	return &procedure.Rework{Stages: slices.Concat(rework.Stages, reviews), Notices: rework.Notices, Lines: rework.Lines}
 }
 
 // askToConfirm asks one post to confirm the pending correction p, and notes its answer in p.
@@ -212,8 +214,12 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 	for _, row := range a.Entries {
 		c.Enter(row)
 	}
+	for _, letter := range a.Letters {
+		c.emit(c.ctx, procedure.LetterIssued, procedure.SystemEngine, "", letter)
+	}
 	s := c.section
-	if rework != nil {
+	a.Rework = rework
+	if rework != nil && s != nil {
 		s.leave(*rework)
 	}
 	c.runningConsequences++
@@ -221,7 +227,7 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 		follow(c, a)
 	}
 	c.runningConsequences--
-	if rework != nil {
+	if rework != nil && s != nil {
 		c.stopUnreachedClocks(s)
 	}
 }

@@ -45,6 +45,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		sets: &flow.Sets{}, changes: map[string]int{}, frames: &frames{}}
 	c.main = c.Case
 	c.receiveMigrations()
+	c.receiveCorrections()
 	if def.Joins() {
 		c.receiveJoins()
 	}
@@ -104,19 +105,22 @@ type answeredStep struct {
 	round *round
 }
 
-// walk runs a frame's lines (the steps of a definition) until its list ends or a line jumps out, removes the frame, and returns
-// the final position. A frame that was restored from a checkpoint resumes its current line.
-func (c flowCase) walk(f *frame) flow.Walk {
-	defer c.popFrame(f)
-	c.frame = f
+// walkLines runs a frame's lines (the steps of a definition) until its list ends, a line jumps out or the lane is cancelled, and
+// returns the position. A frame that was restored from a checkpoint resumes its current line.
+func (c flowCase) walkLines(f *frame) flow.Walk {
 	var again []Option
 	for f.restored || !f.Walk.IsOver(f.list) && !c.isOver() && !c.isLaneCancelled() {
 		carried := f.restored || c.beginLine(f)
 		line, values := f.line(), f.values()
 		var result flow.Result
 		var asked *round
+		var stands bool
+		f.standing, stands = f.TakeStanding(line.Name)
 		switch {
 		case !carried:
+		case stands && len(f.standing.Inner) == 0 && line.Each == nil:
+			c.takeOverLine(f, f.standing.Result)
+			continue
 		case line.Ask == nil:
 			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow("flow-failed-count") {
 				again = append(again, withFailedCount(why))
@@ -135,6 +139,7 @@ func (c flowCase) walk(f *frame) flow.Walk {
 			}
 			result = asked.flowResult()
 			result.Learnt = c.takeFilledFields(asked)
+			c.lapseStanding(asked.facts != nil)
 		}
 		line, values = f.line(), f.values() // the case may have been migrated meanwhile
 		var answered answeredStep

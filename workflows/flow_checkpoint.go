@@ -112,7 +112,7 @@ func (c flowCase) canSave() bool {
 	for _, f := range c.frames.active {
 		line := f.line()
 		savable := line.Ask != nil && f.round != nil || line.Wait != nil || line.Every != nil || line.Each != nil || len(line.Side) > 0
-		if !savable {
+		if !savable || f.rewound != nil {
 			return false
 		}
 	}
@@ -221,7 +221,7 @@ func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Lin
 	lists := f.line().Lists()
 	for i, inner := range t.Done[len(t.Done)-1].Inner {
 		if inner.ID != 0 {
-			c.restoreFrame(s, inner, lists[min(i, len(lists)-1)], l)
+			c.restoreFrame(s, inner, lists[min(i, len(lists)-1)], l).outer = f
 		}
 	}
 	return f

@@ -128,6 +128,7 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 		c.renewRound(f, event)
 	}
 	t.Again = false
+	t.Standing = nil // the new version may not have these answers
 	lists := f.line().Lists()
 	for i, inner := range t.Done[len(t.Done)-1].Inner {
 		c.adoptTrack(inner, lists[min(i, len(lists)-1)], event)

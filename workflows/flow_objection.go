@@ -21,7 +21,7 @@ func (c flowCase) displayForObjections(name string, notice procedure.Posted, n f
 	c.objections.Notice = c.nextNoticeID() // the id that Post gives it
 	c.objections.Until = c.parseDate(flow.Value{Is: notice.Until}).End()
 	c.Show(notice, span, n.Basis)
-	c.awaitDisplay(c.Start("display:"+name, notice.Title, span, n.Basis), never)
+	c.awaitDisplay(c.Start("display:"+name, notice.Title, span, n.Basis), c.isLaneCancelled)
 	c.objections.Notice = ""
 	if len(c.objections.Unanswered) > 0 {
 		return flow.Opposed

@@ -27,10 +27,13 @@ func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Value
 	if a != nil && a.Pays {
 		c.Forbid()
 	}
+	if r.facts != nil && (a == nil || len(a.Revises) == 0) {
+		c.moveClockStarts(before, c.matter.Values)
+	}
 	switch {
 	case a == nil || c.isOver():
 	case len(a.Revises) > 0:
-		c.recomputeClocks(before)
+		c.recomputeClocks(before, before.With(c.matter.Values...))
 		c.notifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
 	case a.Joins:
 		if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.joins != "" }); i >= 0 {
@@ -39,19 +42,39 @@ func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Value
 	}
 }
 
-// recomputeClocks gives each running clock the period of the revised form, counted from its original start.
-func (c flowCase) recomputeClocks(before flow.Values) {
-	after := before.With(c.matter.Values...)
+// recomputeClocks gives each running clock the period of the revised form, counted from its start.
+func (c flowCase) recomputeClocks(before, after flow.Values) {
+	c.moveClockStarts(before, after)
 	for _, def := range c.flow.Clocks {
 		k, period := c.runningClock(def.Name), after.Period(def.Within).Length()
 		if k == nil || period == before.Period(def.Within).Length() {
 			continue
 		}
-		r := k.reminds
-		r.Reckon = &activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(period), Pauses: slices.Clone(k.pauses)}
-		if p, ok := c.resolvePlan(r, k.title+"：更正"); ok && !k.stopped && !c.isOver() {
-			c.applyDeadline(k, p, procedure.SystemEngine, "")
+		c.redateClock(k, activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(period)})
+	}
+}
+
+// moveClockStarts makes each running clock whose `from` date has been entered or changed count from that day. It keeps its length.
+func (c flowCase) moveClockStarts(before, after flow.Values) {
+	for _, def := range c.flow.Clocks {
+		k, from := c.runningClock(def.Name), after.Get(def.From)
+		if k == nil || from.Is == "" || from.Is == before.Get(def.From).Is {
+			continue
 		}
+		start := c.parseDate(from).Start()
+		anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
+		k.started = start
+		c.redateClock(k, activities.DeadlineInput{Anchor: anchor, Rule: k.deadline.Rule})
+	}
+}
+
+// redateClock computes a clock's deadline anew, with its pauses.
+func (c flowCase) redateClock(k *clock, in activities.DeadlineInput) {
+	r := k.reminds
+	in.Pauses = slices.Clone(k.pauses)
+	r.Reckon = &in
+	if p, ok := c.resolvePlan(r, k.title+"：更正"); ok && !k.stopped && !c.isOver() {
+		c.applyDeadline(k, p, procedure.SystemEngine, "")
 	}
 }
 

@@ -13,21 +13,23 @@ type laneGroup struct {
 	left  *flow.Walk // the walk that has jumped out; nil: none
 }
 
-// isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane.
+// isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane, or a correction sends its
+// list back.
 func (c flowCase) isLaneCancelled() bool {
 	for b := c.group; b != nil; b = b.outer {
 		if b.left != nil {
 			return true
 		}
 	}
-	return false
+	return c.frame.isRewinding()
 }
 
 // branch is one of the lists that are walked side by side.
 type branch struct {
 	list     []flow.Line
 	began    flow.Values
-	ofUnit   bool   // it runs for one unit, and its values are not passed on
+	ofUnit   bool // it runs for one unit, and its values are not passed on
+	standing []flow.Standing
 	restored *frame // nil: it has not begun
 }
 
@@ -48,7 +50,7 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 		return flow.Result{}
 	}
 	for i, list := range lists {
-		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0})
+		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0, standing: f.standing.OfLane(i, own[i])})
 		lanes = append(lanes, c.lane.newChild())
 	}
 	return c.walkBranches(branches, lanes)
@@ -69,11 +71,12 @@ func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 			inner := branch.restored
 			if inner == nil {
 				inner = one.pushFrame(branch.list, branch.began)
+				inner.Standing = branch.standing
 			}
 			w := one.walk(inner)
 			b.removeLane(k.lane)
 			switch {
-			case b.left != nil:
+			case b.left != nil || f.isRewinding():
 			case w.Out != "":
 				b.left = &w
 				f.learnt = w.Known.Since(branch.began)

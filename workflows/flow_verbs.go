@@ -24,7 +24,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 	case line.Each != nil:
 		var own []flow.Values
 		for _, h := range values.Get(line.Each.Of).Holders {
-			own = append(own, flow.Values{{Name: flow.Unit, Is: h.Unit, Text: h.UnitName, Holders: []procedure.Holder{h}}})
+			own = append(own, flow.Values{flow.UnitValue(h)})
 		}
 		return c.runInParallel(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
 	case line.Every != nil:
@@ -50,7 +50,9 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 		c.Phase(procedure.Executing, values.Fill(line.Phase))
 	case line.End != nil:
 		c.awaitChanges()
-		c.setOutcome(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
+		if !c.frame.isRewinding() {
+			c.setOutcome(procedure.Outcome{State: line.End.State, Result: c.frame.values().Fill(line.End.Text)}, procedure.SystemEngine, "")
+		}
 	}
 	return flow.Result{Go: line.Go}
 }
@@ -97,9 +99,13 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	}
 }
 
-// startClock starts a clock of the definition with the period that values select, and watches for its expiry.
+// startClock starts a clock of the definition with the period and the first day that values select, and watches for its expiry.
 func (c flowCase) startClock(k flow.Clock, values flow.Values) {
-	c.watchClock(c.Start(k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis), k)
+	anchor := c.now(c.ctx)
+	if from := values.Get(k.From); from.Is != "" {
+		anchor = c.parseDate(from).Start()
+	}
+	c.watchClock(c.startClockFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false), k)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
@@ -122,8 +128,7 @@ func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 // publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed for a notice
 // that takes objections, and NoAnswer otherwise.
 func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) procedure.Answer {
-	notice := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
-		Fill(func(name string) string { return values.Fill("{" + name + "}") })
+	notice := n.Draft(name, c.matter.Host, values)
 	if n.For == nil {
 		c.Post(notice)
 		return procedure.NoAnswer
@@ -134,7 +139,7 @@ func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) 
 	span := c.registerSpan(*n.For)
 	notice.Until = c.lastDay(notice.Title, span)
 	c.Show(notice, span, n.Basis)
-	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, notice.Title, span, n.Basis), c.isLaneCancelled)
+	c.awaitDisplay(c.Start(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
 	return procedure.NoAnswer
 }
 

@@ -23,6 +23,7 @@ type impact struct {
 	amended     procedure.Amended
 	noticeTexts map[string]procedure.NoticeRecord
 	persons     []procedure.PersonSeen
+	displays    []string            // the titles of the notices that are displayed again
 	warnings    []procedure.Finding // that the wrong values did not raise
 }
 
@@ -85,6 +86,11 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	consequences := slices.DeleteFunc(slices.Clone(rules.Consequences), func(c procedure.Consequence) bool {
 		return !c.Matches(a.Fields, facts, past.progress)
 	})
+	if rules.Trace != nil {
+		if consequences, err = a.traceDefinition(ctx); err != nil {
+			return impact{}, err
+		}
+	}
 	if err := a.planRework(consequences); err != nil {
 		return impact{}, err
 	}
@@ -271,6 +277,26 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	return procedure.NewPatch(was.Facts, is.Facts).Members(), nil
 }
 
+// traceDefinition adds what a procedure that is defined as data derives from the two variants, and returns the consequence.
+func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequence, error) {
+	filer := procedure.Filer{Actor: a.progress.Pinned.Initiator, District: a.Case.District, Case: a.Case.Number, Filed: a.Case.StartedAt}
+	s, err := a.intake.Corrections.Trace(ctx, procedure.Comparison{Progress: a.progress, Filer: filer, Was: a.was.events, Is: a.is.events})
+	if err != nil {
+		return nil, err
+	}
+	a.intake.Corrections.Traced, a.Letters, a.Lanes = s.Section, s.Letters, s.Lanes
+	for _, n := range s.Notices {
+		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: procedure.ListDifferences(n.Was, n.Is)}
+		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
+	}
+	for _, slip := range a.slips {
+		if unit := slip.entry.task.Set.Unit; unit != "" {
+			a.Units = record.AppendOnce(a.Units, unit)
+		}
+	}
+	return []procedure.Consequence{{Rework: s.Rework}}, nil
+}
+
 // planRework decides whether the case goes back, and what is done again. It refuses if a running case cannot go back that far.
 func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	var rework procedure.Rework
@@ -283,6 +309,7 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 			needed = true
 			rework.Stages = record.AppendOnce(rework.Stages, c.Rework.Stages...)
 			rework.Notices = record.AppendOnce(rework.Notices, c.Rework.Notices...)
+			rework.Lines = record.AppendOnce(rework.Lines, c.Rework.Lines...)
 		}
 	}
 	if !needed || !a.Case.State.Open() {
@@ -302,6 +329,11 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 		return procedure.CannotGoBack(rules.Instead)
 	}
 	a.Rework = &rework
+	for _, n := range a.progress.Notices {
+		if n.Least != nil && slices.Contains(rework.Notices, n.What) {
+			a.displays = append(a.displays, n.Title)
+		}
+	}
 	return nil
 }
 

@@ -54,7 +54,8 @@ func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 	for _, answer := range a.progress.Answers {
 		t := a.findTask(answer.Task)
 		own := t.Post().IsHeldBy(a.by) || t.Holder.Role == procedure.Service
-		if answer.Seq > e.Seq && t.State == record.TaskDone && t.Added == "" && !own {
+		ofOtherUnit := t.Set.Unit != "" && e.task.Set.Unit != "" && t.Set.Unit != e.task.Set.Unit
+		if answer.Seq > e.Seq && !ofOtherUnit && t.State == record.TaskDone && t.Added == "" && !own {
 			tasks = append(tasks, t)
 		}
 	}
@@ -97,6 +98,8 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "更正以后有的环节要重新办理"
 	case len(a.Correction.Notices) > 0:
 		return "改动了已经公布的内容"
+	case len(a.Letters) > 0:
+		return "改动了已经出具的文书"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !isStaff(s.entry.Actor) }):
 		return "改动的不是本岗位自己填写的内容"
 	case slices.ContainsFunc(slips, func(s slip) bool { return len(a.tasksAnsweredAfter(s.entry)) > 0 }):

@@ -207,7 +207,13 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 	for _, row := range impact.Entries {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "台账「"+row.Register+"」")
 	}
+	for _, letter := range impact.Letters {
+		preview.Reissued = record.AppendOnce(preview.Reissued, "《"+letter.Title+"》")
+	}
 	if impact.Rework != nil {
+		for _, n := range impact.displays {
+			preview.Reissued = record.AppendOnce(preview.Reissued, "重新公示《"+n+"》")
+		}
 		preview.GoesBack = true
 		preview.Again = m.enteredStages(impact.Rework.Stages)
 	}

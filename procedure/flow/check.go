@@ -210,6 +210,13 @@ func (c *checker) checkClock(k Clock) {
 	c.requireText(k.Title, "时限的名称", 20)
 	c.checkBasis(k.Basis)
 	c.checkPeriods(k.Within)
+	switch from := c.d.Field(k.From); {
+	case k.From == "":
+	case !c.isDateField(k.From) || len(from.Only) > 0 || c.d.inLane(from.At):
+		c.addFlaw("clock.from", "起算的日期须是不保密的日期栏目，不能在同时办理或者按期办理的环节里填")
+	case slices.ContainsFunc(k.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
+		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
+	}
 	c.checkLength(k.Lapses, "失效的说明", 200)
 	if k.Late != nil {
 		c.checkPlacedWho(k.Late.Who)

@@ -77,6 +77,10 @@ func (c *checker) checkField(f Field) {
 	c.checkNumberSettings(f)
 	c.checkPastDateSetting(f)
 	c.checkColumns(f)
+	hasNumbers := slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Type == procedure.FieldID })
+	if f.Lists != "" && (!hasNumbers || !c.isEarlierField(f.Lists, f, procedure.FieldID)) {
+		c.addFlaw("form.lists", "有身份证号码一列的表格，才能要求含有排在它前面的一个身份证号码")
+	}
 	for i, choice := range f.Choices {
 		c.requireText(choice.Title, "每个选项", 40)
 		c.checkLength(choice.Group, "选项的类别", 20)

@@ -111,6 +111,9 @@ func (f Field) describeType() string {
 	if f.Happened != "" {
 		details = append(details, f.Happened.Title())
 	}
+	if f.Lists != "" {
+		details = append(details, "应含有本人")
+	}
 	if f.Least > 0 {
 		details = append(details, "下限 "+f.formatNumber(f.Least))
 	}

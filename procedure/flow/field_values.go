@@ -167,6 +167,18 @@ func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 	return nil
 }
 
+// checkListed warns if no row of the table f has the identity number that f.Lists names.
+func (r *formReader) checkListed(f Field, v Value) {
+	number := r.values.Get(f.Lists).Is
+	hasNumber := func(row Values) bool {
+		return slices.ContainsFunc(row, func(cell Value) bool { return cell.Is == number })
+	}
+	if number != "" && !slices.ContainsFunc(v.Rows, hasNumber) {
+		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: "form.unlisted", Field: f.Name,
+			Message: fmt.Sprintf("「%s」里没有%s是这个号码的人：本人也要填一行，否则人数会少算", f.Title, r.Definition.displayName(f.Lists))})
+	}
+}
+
 // checkRow returns the findings for one row of the table f. It also refuses an identity number that a row in above already has.
 func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
 	cells := &formReader{intake: r.intake, who: r.who, today: r.today}

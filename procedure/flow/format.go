@@ -75,6 +75,7 @@ type Field struct {
 	Unit    string  `json:"unit,omitempty" doc:"of a number: 平方米"`
 	Least   int64   `json:"least,omitempty" doc:"the smallest number, or the fewest rows or choices"`
 	Columns []Field `json:"columns,omitempty" doc:"of rows"`
+	Lists   string  `json:"lists,omitempty" doc:"of rows: an earlier identity number that one row should have; otherwise the form warns"`
 
 	Computed *Computed `json:"computed,omitempty" doc:"the server computes it; nobody fills it in"`
 }
@@ -130,6 +131,7 @@ type Clock struct {
 	Name   string          `json:"name"`
 	Title  string          `json:"title"`
 	Within []Period        `json:"within"`
+	From   string          `json:"from,omitempty" doc:"a date field from whose day it counts, once that is filled in; absent: from its start"`
 	Basis  procedure.Basis `json:"basis"`
 	Late   *Copy           `json:"late,omitempty" doc:"who is told when it runs out (督办)"`
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`

@@ -40,7 +40,7 @@ func (p *Published) Intake(r Reads) procedure.Intake {
 	return procedure.Intake{
 		// A revision may change which fields the applicant would have been asked for, and may name a unit that he could not.
 		StepRules: procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
-		Check:     i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned,
+		Check:     i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned, Corrections: i.correctionRules(),
 	}
 }
 
@@ -192,6 +192,7 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 		r.checkIdentityNumber(f, v.Is)
 	case procedure.FieldRows:
 		err = r.checkRows(ctx, f, v)
+		r.checkListed(f, v)
 	case procedure.FieldDate:
 		err = r.checkDate(ctx, f, &v)
 	case procedure.FieldUnit, procedure.FieldUnits:

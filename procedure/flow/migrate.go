@@ -148,6 +148,9 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 			m.refuse("「%s」正在计时，新版改了它在哪里起算、暂停或结束", old.Title)
 		default:
 			m.extendClock(running, next.Title, m.was.With(known...).Period(old.Within), m.is.With(known...).Period(next.Within))
+			if old.From != next.From {
+				m.addNote("「%s」新版改了起算的日期，本件已经起算，期限不变", next.Title)
+			}
 			if old.Lapses == "" && next.Lapses != "" && !m.at.isOverdue(running) {
 				m.addNote("「%s」到期没有办完，本件失效", next.Title)
 			}

@@ -39,6 +39,10 @@ type Track struct {
 	Own  Values `json:"own,omitempty"`  // what it began with, beside the values of the list around it
 	Done []Done `json:"done,omitempty"` // the current line is the last
 
+	// After a correction has sent it back: the results that lie ahead, and the clocks that were not running then.
+	Standing []Standing `json:"standing,omitempty"`
+	Stopped  []string   `json:"stopped,omitempty"`
+
 	Asking *Asking `json:"asking,omitempty"` // the open round, if the current line is a stage
 	Again  bool    `json:"again,omitempty"`  // after a migration: the current stage is asked again
 }

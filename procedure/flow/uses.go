@@ -101,8 +101,13 @@ func (d *Definition) namesRead(l Line) []string {
 	return slices.Concat(l.neededNames(), d.documentInputs(l), namesIn(d.testsOf(l)...))
 }
 
-// usedNames returns the fields and variables that any line reads; if forms can be corrected, also those watched for changes.
+// usedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those watched for changes.
 func (d *Definition) usedNames() (names []string) {
+	for _, k := range d.Clocks {
+		if k.From != "" {
+			names = append(names, k.From)
+		}
+	}
 	for _, l := range d.Lines() {
 		names = append(names, d.namesRead(*l)...)
 		if d.isCorrectable() {

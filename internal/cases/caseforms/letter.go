@@ -104,9 +104,9 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 		case name == procedure.LetterFiled:
 			filled.Values[name] = calendar.DateOf(c.StartedAt).Long()
 		case part == procedure.PartOpinion:
-			filled.Values[name] = joinOpinions(decisiveAnswers(c, stage, l.event.Seq))
+			filled.Values[name] = joinOpinions(decisiveAnswers(c, stage, cmp.Or(l.First, l.event.Seq)))
 		case part == procedure.PartUnit:
-			filled.Values[name] = joinUnits(decisiveAnswers(c, stage, l.event.Seq))
+			filled.Values[name] = joinUnits(decisiveAnswers(c, stage, cmp.Or(l.First, l.event.Seq)))
 		}
 	}
 	if err := l.addFields(filled.Values, c, filing); err != nil {

@@ -187,7 +187,7 @@ func (w *writer) dropOtherTasks() {
 	}
 }
 
-// makeCorrection records the correction that the command confirms, with its notices and register entries.
+// makeCorrection records the correction that the command confirms, with its notices, register entries and letters.
 func (w *writer) makeCorrection(proposal int64) {
 	a, amended := w.cmd.Correction, w.cmd.Amended
 	w.emit(procedure.CaseCorrected, procedure.SystemEngine, procedure.Corrected{
@@ -200,6 +200,9 @@ func (w *writer) makeCorrection(proposal int64) {
 	}
 	for _, row := range a.Entries {
 		w.emit(procedure.RegisterEntered, procedure.SystemEngine, row)
+	}
+	for _, letter := range a.Letters {
+		w.emit(procedure.LetterIssued, procedure.SystemEngine, letter)
 	}
 }
 

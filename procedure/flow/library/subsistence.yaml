@@ -15,11 +15,12 @@ above: {role: street.head, at: streets}
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 拟确认的，姓名、家庭人数和金额会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, supply, repeated, means, excess, visit, recheck, confirm, periodic, adjust]}
+  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, supply, repeated, means, members, excess, visit, recheck, confirm, periodic, adjust]}
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - name: household
     title: 共同生活的家庭成员
     type: rows
+    lists: card
     help: 每人一行，包括申请人自己。没有收入的填 0。各人的收入不公开，但是从公示的低保金能算出全家核定的收入
     only: *staff
     columns:
@@ -71,6 +72,17 @@ order:
       answers:
         - {answer: other, label: 现在没有享受，也没有别的申请在办, said: 继续办理, opinion: true}
         - {answer: object, label: 已经在保，或者另有申请在办, said: 不符合条件, opinion: true, danger: true, then: notify}
+  - {name: investigate, go: means}
+  - name: members
+    ask:
+      title: 核定家庭成员
+      segment: 调查
+      does: 按调查的情况改正共同生活的家庭成员和收入
+      who: *office
+      on: total
+      basis: *total
+      corrects: true
+      answers: [{answer: submit, label: 已核定，接着登记调查结果, said: 已核定家庭成员}]
   - name: means
     ask:
       title: 家庭经济状况调查
@@ -81,6 +93,7 @@ order:
       basis: *total
       answers:
         - {answer: submit, label: 登记调查结果, said: 已调查, attachment: true}
+        - {answer: members, label: 家庭成员与申报的不符, said: 家庭成员有出入, opinion: true, skips_form: true, then: members}
         - {answer: longer, label: 情况特殊，延长 15 个工作日, said: 延长时限, opinion: true, told: true, skips_form: true, when: [{of: extended, is: [noted], not: true}], then: extended}
         - {answer: object, label: 不符合条件, opinion: true, danger: true, skips_form: true, then: notify}
   - name: excess

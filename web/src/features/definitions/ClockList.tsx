@@ -1,7 +1,7 @@
 import { Button } from "antd";
 import { units } from "../../lib/names";
 import { useEditor } from "./context";
-import { CheckField, FormRow, TextField } from "./controls";
+import { CheckField, FormRow, SelectField, TextField } from "./controls";
 import { addClock } from "./create";
 import { Item } from "./Item";
 import { moved, replaced } from "./order";
@@ -63,6 +63,8 @@ export function ClockList() {
 function ClockForm({ value: k, onChange }: Editing<Clock>) {
   const put = (some: Partial<Clock>) => onChange({ ...k, ...some });
   const { late } = k;
+  const { d } = useEditor();
+  const dates = d.form.filter((f) => f.type === "date").map((f) => ({ value: f.name, label: f.title }));
   const supervision = { who: { role: "supervision", at: "district" }, why: `督办：已超过${k.title}` };
   return (
     <>
@@ -71,6 +73,14 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
       </FormRow>
       <FormRow lead="多久">
         <Periods value={k.within} onChange={(within) => put({ within })} />
+      </FormRow>
+      <FormRow lead="从哪天起算" hint="选了日期栏目，填好以后就从那一天起算；更正那个日期，期限跟着变。">
+        <SelectField
+          label="起算的日期"
+          value={k.from}
+          options={[{ value: "", label: "办到起算的那一步时" }, ...dates]}
+          onChange={(from) => put({ from: from || undefined })}
+        />
       </FormRow>
       <BasisInput value={k.basis} onChange={(basis) => put({ basis })} />
       <FormRow lead="超期督办">

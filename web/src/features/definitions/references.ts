@@ -97,9 +97,11 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
   return {
     ...d,
     concerned: ifKept(d.concerned),
+    clocks: d.clocks?.map((k) => ({ ...k, from: ifKept(k.from) })),
     form: d.form.map((f) => ({
       ...f,
       within: ifKept(f.within),
+      lists: ifKept(f.lists),
       shared: ifKept(f.shared),
       // An empty list would open the field to all.
       only: f.only?.some(kept) ? f.only.filter(kept) : f.only,

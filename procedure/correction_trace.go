@@ -1,0 +1,39 @@
+package procedure
+
+import (
+	"context"
+	"encoding/json"
+)
+
+// Tracer derives what follows from one correction of a procedure that is defined as data, or returns its refusal.
+type Tracer func(context.Context, Comparison) (Sequel, error)
+
+// Comparison is a case with a slip and without it.
+type Comparison struct {
+	Progress
+	Filer Filer
+	// Was and Is are its events up to now in both variants, with the filed form: see FormBefore.
+	Was, Is []Event
+}
+
+// Sequel is what a Tracer has derived.
+type Sequel struct {
+	Section []string // the stages to which the case can still go back; not nil
+	Rework  *Rework  // nil: the path stands
+	Notices []Redrafted
+	Letters []IssuedLetter // to issue again
+	Lanes   []LaneFacts
+}
+
+// Redrafted is a published notice, with its title and text as they read with the slip and without it.
+type Redrafted struct {
+	Notice  Posted
+	Was, Is string
+}
+
+// LaneFacts are the corrected facts of what a stage in a lane has entered for one unit and period.
+type LaneFacts struct {
+	Stage string          `json:"stage"`
+	Set   Set             `json:"set,omitzero"`
+	Facts json.RawMessage `json:"facts"`
+}

@@ -1,0 +1,294 @@
+package flow
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and compares what
+// the lines make of the two: correction_trace.go the path, and correction_papers.go the notices and letters.
+
+// correctionRules returns the rules for correcting the cases of this version.
+func (i intake) correctionRules() procedure.CorrectionRules {
+	rules := procedure.CorrectionRules{Trace: i.traceCorrection, Instead: fileAnew}
+	for _, f := range i.Definition.formMembers() {
+		isOther := func(column Field) bool {
+			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn && column.Name != procedure.PeriodColumn
+		}
+		if f.Type == procedure.FieldPhone || f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther) {
+			rules.Clerical = append(rules.Clerical, f.Name)
+		}
+	}
+	return rules
+}
+
+// reviewedAmounts returns the money fields, and the tables that have any, if the stage s consents but cannot refuse. It returns nil for
+// any other stage, which reviews every field or none: see procedure.Stage.IsReviewOf.
+func (d *Definition) reviewedAmounts(s *Stage, options []procedure.Option) (names []string) {
+	consents := s.Answer(procedure.Agree) != nil || slices.ContainsFunc(s.Answers, Answer.isConsent)
+	if !consents || s.Corrects || slices.ContainsFunc(options, procedure.Option.IsRefusal) {
+		return nil
+	}
+	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
+	for _, f := range d.formMembers() {
+		if isMoney(f) || slices.ContainsFunc(f.Columns, isMoney) {
+			names = append(names, f.Name)
+		}
+	}
+	return d.withSources(names)
+}
+
+// tracer is the state of the assessment of one correction.
+type tracer struct {
+	intake
+	procedure.Comparison
+	was, is storedForm // in force
+	moved   bool       // the case concerns other communities, or its being hidden from them changes
+	streets bool       // it concerns other streets
+	waits   []string   // what the open waits are for
+	waited  []string   // what the ended waits were for
+	rework  procedure.Rework
+	refusal *procedure.Error
+}
+
+// traceCorrection implements procedure.Tracer.
+func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s procedure.Sequel, err error) {
+	c := &tracer{intake: i, Comparison: in}
+	if c.was, c.is, err = c.readBoth(ctx, in.Last.Seq+1); err != nil {
+		return s, err
+	}
+	if !slices.EqualFunc(c.was.sets, c.is.sets, func(a, b storedSet) bool { return a.stage == b.stage && a.set == b.set }) {
+		return s, procedure.Conflictf("correction.not_entered", "各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
+	}
+	if err := c.compareRouting(ctx); err != nil {
+		return s, err
+	}
+	c.readWaits()
+	end := c.traceList(i.Definition.Order, c.answersBefore(in.Last.Seq+1), stretch{})
+	if c.refusal != nil {
+		return s, c.refusal
+	}
+	s.Section = append([]string{}, end.stages...)
+	c.rework.Notices = end.displays
+	c.rework.Lines = append(c.rework.Lines, end.copies...)
+	if len(c.rework.Stages)+len(c.rework.Notices)+len(c.rework.Lines) > 0 {
+		s.Rework = &c.rework
+	}
+	s.Lanes = c.correctedLanes()
+	if s.Notices, err = c.redraftNotices(ctx); err != nil {
+		return s, err
+	}
+	s.Letters, err = c.redraftLetters(ctx)
+	return s, err
+}
+
+// storedForm is a stored form as values.
+type storedForm struct {
+	values Values // of the fields that are filled in once
+	sets   []storedSet
+}
+
+// storedSet is what a stage has entered for one unit and period.
+type storedSet struct {
+	stage  string
+	set    procedure.Set
+	values Values
+}
+
+// readBoth returns the form that was in force before an event, with the slip and without it.
+func (c *tracer) readBoth(ctx context.Context, seq int64) (was, is storedForm, err error) {
+	if was, err = c.readStored(ctx, procedure.FormBefore(c.Was, seq)); err != nil {
+		return was, is, err
+	}
+	is, err = c.readStored(ctx, procedure.FormBefore(c.Is, seq))
+	return was, is, err
+}
+
+// readStored returns all values of a stored form, with their display texts. It validates and computes nothing.
+func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out storedForm, err error) {
+	d := c.Definition
+	var form map[string]json.RawMessage
+	if err := json.Unmarshal(raw, &form); err != nil {
+		return out, err
+	}
+	if out.values, err = c.readValues(ctx, d.Form, form); err != nil {
+		return out, err
+	}
+	out.values = append(out.values, Value{Name: FiledOn, Is: calendar.DateOf(c.Filer.Filed).String()})
+	for _, table := range d.setTables() {
+		var rows []map[string]json.RawMessage
+		_ = json.Unmarshal(form[table.Name], &rows) // an absent table has no rows
+		for _, row := range rows {
+			values, err := c.readValues(ctx, table.Columns, row)
+			if err != nil {
+				return out, err
+			}
+			set := procedure.Set{Unit: values.Get(procedure.UnitColumn).Is, Period: values.Get(procedure.PeriodColumn).Is}
+			out.sets = append(out.sets, storedSet{table.At, set, values})
+		}
+	}
+	return out, nil
+}
+
+// readValues returns the values that an object has for some fields.
+func (c *tracer) readValues(ctx context.Context, fields []Field, object map[string]json.RawMessage) (Values, error) {
+	r := &formReader{intake: c.intake, who: c.Filer, today: c.Today}
+	for _, f := range fields {
+		v, err := f.parseValue(object[f.Name])
+		if err != nil || v.Is == "" { // only a form from before a migration can have a value of another type
+			continue
+		}
+		if err := r.addValue(ctx, f, v, false); err != nil {
+			return nil, err
+		}
+	}
+	return r.values, nil
+}
+
+// valuesAt returns the values that a line reads for one unit and period, with the totals of the lists that lie before it. known has
+// the unit, the period and the answers.
+func (d *Definition) valuesAt(form storedForm, line string, known Values) Values {
+	values, here := slices.Clone(form.values), d.SetAt(line, known)
+	for _, f := range d.Form {
+		if !d.isPerSet(f) {
+			continue
+		}
+		var sum int64
+		shared := d.Scope(line).SharedSet(d.Scope(f.At), here)
+		for _, row := range form.sets {
+			v := row.values.Get(f.Name)
+			switch {
+			case row.stage != f.At || v.Is == "" || !shared.Covers(row.set):
+			case !d.isTotal(f, line):
+				values = append(values, v)
+			case f.isNumeric() && d.listsUnit(form.values, f.At, row.set.Unit):
+				sum += v.number()
+			}
+		}
+		if f.isNumeric() && d.isTotal(f, line) {
+			values = append(values, f.valueOfNumber(sum))
+		}
+	}
+	return slices.Concat(values, d.emptyFieldTexts(values)).With(known...)
+}
+
+// listsUnit reports whether a form still has the unit for which a stage has entered values. It is true for a stage outside an `each`.
+func (d *Definition) listsUnit(form Values, stage, unit string) bool {
+	of := d.unitsField(stage)
+	return of == "" || slices.Contains(unitsOf(form.Get(of)), unit)
+}
+
+// unitsOf returns the codes of the units in a value, sorted.
+func unitsOf(v Value) []string {
+	codes := procedure.Map(v.Holders, func(h procedure.Holder) string { return h.Unit })
+	slices.Sort(codes)
+	return codes
+}
+
+// isSame reports whether two values of a field are equal.
+func (v Value) isSame(o Value) bool {
+	return v.Is == o.Is && v.Text == o.Text && slices.Equal(unitsOf(v), unitsOf(o))
+}
+
+// differIn reports whether one of the names has another value in is than in was.
+func differIn(was, is Values, names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return !was.Get(name).isSame(is.Get(name)) })
+}
+
+// compareRouting finds out whether the corrected case concerns other communities or streets, or becomes a complaint.
+func (c *tracer) compareRouting(ctx context.Context) error {
+	d := c.Definition
+	was, is := unitsOf(c.was.values.Get(d.Concerned)), unitsOf(c.is.values.Get(d.Concerned))
+	c.moved = !slices.Equal(was, is) || c.was.values.Hold(d.Discreet) != c.is.values.Hold(d.Discreet)
+	if slices.Equal(was, is) {
+		return nil
+	}
+	streets, err := c.UnitsAt(ctx, c.Filer.District, procedure.Street)
+	if err != nil {
+		return err
+	}
+	for _, street := range streets {
+		own, err := c.CommunitiesOf(ctx, street)
+		if err != nil {
+			return err
+		}
+		isOwn := func(code string) bool { return slices.Contains(own, code) }
+		c.streets = c.streets || slices.ContainsFunc(was, isOwn) != slices.ContainsFunc(is, isOwn)
+	}
+	return nil
+}
+
+// correctedLanes returns the corrected values of the fields that belong to lanes, as far as the workflow knows them.
+func (c *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
+	d := c.Definition
+	used := d.usedNames()
+	add := func(stage string, set procedure.Set, was, is Values) {
+		own := slices.DeleteFunc(d.Own(stage, is), func(v Value) bool {
+			return !slices.Contains(used, v.Name) || !differIn(was, is, v.Name)
+		})
+		if len(own) > 0 {
+			lanes = append(lanes, procedure.LaneFacts{Stage: stage, Set: set, Facts: mustMarshal(own)})
+		}
+	}
+	for _, l := range d.Lines() {
+		if l.Ask != nil {
+			add(l.Name, procedure.Set{}, c.was.values, c.is.values)
+		}
+	}
+	for i, row := range c.is.sets {
+		add(row.stage, row.set, c.was.sets[i].values, row.values)
+	}
+	return lanes
+}
+
+// answersBefore returns the last answer of each stage and linked case before an event, with the assignees that they name.
+func (c *tracer) answersBefore(seq int64) (known Values) {
+	learn := func(name string, r Result) {
+		if l := c.Definition.Line(name); l != nil {
+			w, _ := Walk{Known: known}.Next([]Line{*l}, r)
+			known = w.Known
+		}
+	}
+	for _, exit := range c.Exits {
+		if exit.Seq < seq {
+			learn(exit.Stage, c.resultOf(exit))
+		}
+	}
+	for _, child := range c.Outcomes {
+		l := c.Definition.Line(LineOf(child.Key))
+		if child.Seq >= seq || child.Outcome == nil || l == nil || l.Open == nil {
+			continue
+		}
+		answer, decided := Decision(*child.Outcome)
+		result := Result{Answer: procedure.Answer(answer)}
+		if child.Outcome.Vote != nil {
+			result.Learnt = l.Figures(*child.Outcome.Vote, "")
+		}
+		if decided {
+			learn(l.Name, result)
+		}
+	}
+	return known
+}
+
+// resultOf returns the result with which a stage was left.
+func (c *tracer) resultOf(exit procedure.StageExit) Result {
+	for _, a := range slices.Backward(c.Answers) {
+		if a.Seq < exit.Seq && a.Stage == exit.Stage && a.Answer == exit.Answer {
+			return resultOfAnswer(a.Answered)
+		}
+	}
+	return Result{Answer: exit.Answer}
+}
+
+func resultOfAnswer(a procedure.Answered) Result {
+	r := Result{Answer: a.Answer, Also: a.AlsoTo, ReturnTo: a.ReturnTo}
+	if a.To != nil {
+		r.Named = *a.To
+	}
+	return r
+}

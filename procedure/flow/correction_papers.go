@@ -1,0 +1,149 @@
+package flow
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Draft returns the notice of the line called name, without its dates. host signs it unless the line names somebody else.
+func (n Notice) Draft(name, host string, values Values) procedure.Posted {
+	notice := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, host)}
+	return notice.Fill(func(name string) string { return values.Fill("{" + name + "}") })
+}
+
+// redraftNotices returns the published notices that print a corrected value.
+func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
+	d := c.Definition
+	for _, n := range c.Notices {
+		l := d.Line(n.What)
+		if l == nil || l.Show == nil || !n.Actor.IsSystem() {
+			continue
+		}
+		was, is, err := c.readBoth(ctx, n.Seq)
+		if err != nil {
+			return nil, err
+		}
+		write := func(form storedForm, known Values) string {
+			draft := l.Show.Draft(l.Name, "", d.valuesAt(form, l.Name, known))
+			return draft.Title + "\n" + draft.Text
+		}
+		known := c.findLaneOf(n, was.values, func(known Values) string { return write(was, known) })
+		if before, after := write(was, known), write(is, known); before != after {
+			all = append(all, procedure.Redrafted{Notice: n.Recorded(n.Event), Was: before, Is: after})
+		}
+	}
+	return all, nil
+}
+
+// findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names
+// neither, so they are those with which write comes closest to its text.
+func (c *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
+	candidates := []Values{c.answersBefore(n.Seq)}
+	for _, outer := range c.Definition.enclosingLists(n.What) {
+		var choices Values
+		var wider []Values
+		switch l := outer.line; {
+		case l.Each != nil:
+			choices = procedure.Map(form.Get(l.Each.Of).Holders, UnitValue)
+		case l.Every != nil:
+			for period := l.Every.Times; period > 0; period-- { // a form has no rows of later periods, so the latest that fits is right
+				choices = append(choices, Value{Name: Round, Is: strconv.Itoa(period)})
+			}
+		}
+		for _, known := range candidates {
+			for _, choice := range choices {
+				wider = append(wider, known.With(choice))
+			}
+		}
+		if len(wider) > 0 {
+			candidates = wider
+		}
+	}
+	best, most := candidates[0], -1
+	for _, known := range candidates {
+		if shared := countSharedEnds(write(known), n.Title+"\n"+n.Text); shared > most {
+			best, most = known, shared
+		}
+	}
+	return best
+}
+
+// countSharedEnds returns the number of bytes that two texts have in common at their beginnings and their ends.
+func countSharedEnds(a, b string) int {
+	head, tail, short := 0, 0, min(len(a), len(b))
+	for head < short && a[head] == b[head] {
+		head++
+	}
+	for tail < short && a[len(a)-1-tail] == b[len(b)-1-tail] {
+		tail++
+	}
+	return head + tail
+}
+
+// redraftLetters returns the letters in force that quote a corrected value, with the right values and today's date.
+func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLetter, err error) {
+	var seen []string
+	for _, e := range slices.Backward(c.Was) {
+		var letter procedure.IssuedLetter
+		if e.Type != procedure.LetterIssued || json.Unmarshal(e.Data, &letter) != nil || slices.Contains(seen, letter.Line+" "+letter.Subject) {
+			continue
+		}
+		seen = append(seen, letter.Line+" "+letter.Subject)
+		letter.First = cmp.Or(letter.First, e.Seq)
+		was, is, err := c.readBoth(ctx, letter.First)
+		if err != nil {
+			return nil, err
+		}
+		if c.correctLetter(&letter, was, is) {
+			all = slices.Insert(all, 0, letter)
+		}
+	}
+	return all, nil
+}
+
+// correctLetter replaces the values of a letter that differ between two forms, and reports whether it quotes any.
+func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm storedForm) bool {
+	d := c.Definition
+	known := c.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
+	was, is := d.valuesAt(wasForm, letter.Line, known), d.valuesAt(isForm, letter.Line, known)
+	corrected := false
+	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, variablesIn(l.Issue.Title)...) {
+		letter.Title, corrected = d.Letter(*l, is).Title, true
+	}
+	for _, name := range slices.Sorted(maps.Keys(letter.Values)) {
+		f := d.Field(name)
+		switch {
+		case name == CaseToday:
+			letter.Values[name] = c.Today.Long()
+		case f == nil || !differIn(was, is, name):
+		case slices.Contains(letter.Private, name) || slices.Contains(letter.Tables, name): // its reader takes these from the form
+			corrected = true
+		default:
+			letter.Values[name], corrected = cmp.Or(is.Fill("{"+name+"}"), f.emptyText()), true
+		}
+	}
+	return corrected
+}
+
+// valuesOfSubject returns the unit and the period for which a letter was issued.
+func (d *Definition) valuesOfSubject(letter procedure.IssuedLetter, form Values) (values Values) {
+	parts := strings.Fields(letter.Subject)
+	for _, outer := range d.enclosingLists(letter.Line) {
+		switch l := outer.line; {
+		case len(parts) == 0:
+		case l.Every != nil:
+			values = append(values, Value{Name: Round, Is: parts[len(parts)-1]})
+		case l.Each != nil:
+			listed := findFirst(form.Get(l.Each.Of).Holders, func(h procedure.Holder) bool { return h.Unit == parts[0] })
+			values = append(values, UnitValue(*cmp.Or(listed, &procedure.Holder{Unit: parts[0]})))
+		}
+	}
+	return values
+}

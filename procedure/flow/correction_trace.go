@@ -1,0 +1,339 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+
+	"gongzhi/procedure"
+)
+
+// The path of a case, without its loops, follows from the last answer of each stage. A correction walks it, and notes each line that
+// the corrected values would have skipped, added or given to somebody else.
+
+// fileAnew is the remedy for a path that cannot be repeated.
+const fileAnew = "请运行监控终止本件，按正确的内容重新发起"
+
+// stretch is the part of the path since the last point of no return.
+type stretch struct {
+	stages   []string
+	displays []string // that print a corrected value
+	copies   []string // that have gone to the wrong unit
+	changed  string   // the first line that comes out differently; empty: none
+
+	cut     bool   // the path has a point of no return
+	stopped bool   // the case stands at its end
+	out     string // the line of an enclosing list to which it leads
+}
+
+// traceList follows the path through a list, and returns s with the lines that it passes.
+func (c *tracer) traceList(list []Line, known Values, s stretch) stretch {
+	w := Walk{Known: known}
+	for seen := map[int]bool{}; !w.IsOver(list) && !s.stopped; {
+		if seen[w.At] {
+			s.stopped = true
+			break
+		}
+		seen[w.At] = true
+		var r Result
+		s, r = c.traceLine(list[w.At], w.Known, s)
+		w, _ = w.Next(list, r)
+	}
+	s.out = w.Out
+	return s
+}
+
+// valuesBefore returns the values with which a line begins, with the slip and without it.
+func (c *tracer) valuesBefore(l Line, known Values) (was, is Values) {
+	d := c.Definition
+	isLater := func(v Value) bool {
+		f := d.Field(v.Name)
+		return f != nil && f.At != "" && (f.At == l.Name || d.isLater(f.At, l.Name))
+	}
+	return slices.DeleteFunc(d.valuesAt(c.was, l.Name, known), isLater), slices.DeleteFunc(d.valuesAt(c.is, l.Name, known), isLater)
+}
+
+// traceLine compares what a line does with the slip and without it, and returns how it has ended.
+func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
+	was, is := c.valuesBefore(l, known)
+	carried := was.Hold(l.When)
+	if carried != is.Hold(l.When) {
+		c.noteChange(&s, &c.rework.Lines, l)
+	}
+	var r Result
+	switch {
+	case !carried, c.isAddedLater(l):
+	case l.Ask != nil:
+		r = c.traceStage(l, was, is, &s)
+	case len(l.Lists()) > 0:
+		s = c.traceNested(l, known, was, is, s)
+		r.Go = s.out
+	case l.Show != nil:
+		r = c.traceNotice(l, was, is, &s)
+	case l.Wait != nil:
+		s.stopped = slices.Contains(c.waits, l.Name)
+		if differIn(was, is, l.Wait.Until) && (s.stopped || is.Get(l.Wait.Until).Is > c.Today.String()) {
+			c.noteChange(&s, &c.rework.Lines, l)
+		}
+	case l.Copy != nil:
+		if c.isMisaddressed(l.Copy.Who, was, is) {
+			s.copies = append(slices.Clip(s.copies), l.Name)
+		}
+	case l.Call != nil:
+		c.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回", "请直接告知对方更正；影响本件结果的，"+fileAnew)
+		c.passNoReturn(&s, "内容已经发给「"+l.Call.Connection+"」")
+		s.stopped = slices.Contains(c.waits, procedure.WaitCall) || c.IsUnfinished(l.Name+procedure.CallFailedSuffix)
+	case l.Open != nil:
+		r = c.traceChild(l, was, is, &s)
+	case l.Phase != "":
+		c.passNoReturn(&s, "本件已经批准，转入执行")
+	case l.End != nil:
+		s.stopped = true
+	default:
+		r.Go = l.Go
+	}
+	return s, r
+}
+
+// isAddedLater reports whether a line may have come with a migration, after the case had passed its place.
+func (c *tracer) isAddedLater(l Line) bool {
+	isMigration := func(e procedure.Event) bool { return e.Type == procedure.CaseMigrated }
+	return l.Ask != nil && !c.HasEntered(l.Name) && slices.ContainsFunc(c.Was, isMigration)
+}
+
+// noteChange adds a line that comes out differently to a list of the rework.
+func (c *tracer) noteChange(s *stretch, list *[]string, l Line) {
+	if !slices.Contains(*list, l.Name) {
+		*list = append(*list, l.Name)
+	}
+	if s.changed == "" {
+		s.changed = c.Definition.displayName(l.Name)
+	}
+}
+
+// passNoReturn begins a new stretch. It refuses the correction of a running case whose path has changed before. Earlier displays and
+// copies are not repeated any more.
+func (c *tracer) passNoReturn(s *stretch, why string) {
+	if s.changed != "" && c.Closing == nil {
+		c.refuse("这样更正会改变"+s.changed+"这一步，而"+why, "此前的步骤不能重办", fileAnew)
+	}
+	*s = stretch{cut: true}
+}
+
+// refuseIfChanged refuses the correction if it changes one of the fields that a line has used up.
+func (c *tracer) refuseIfChanged(fields []string, was, is Values, why, rule, instead string) {
+	for _, name := range fields {
+		if differIn(was, is, name) {
+			c.refuse(c.Definition.displayName(name)+why, rule, instead)
+		}
+	}
+}
+
+func (c *tracer) refuse(why, rule, instead string) {
+	if c.refusal == nil {
+		c.refusal = procedure.Final{Why: why, Basis: procedure.Basis{Text: "本平台设定：" + rule, Tag: "D"}, Instead: instead}.Refusal()
+	}
+}
+
+// isMisaddressed reports whether the corrected values lead to other units than those that who has meant.
+func (c *tracer) isMisaddressed(who Who, was, is Values) bool {
+	switch procedure.Where(who.At) {
+	case procedure.AtStreets:
+		return c.streets
+	case procedure.AtCommunities:
+		return differIn(was, is, c.Definition.Concerned)
+	}
+	return differIn(was, is, who.At)
+}
+
+// traceStage notes a stage that must be asked again: its holders change, its answer is not offered any more, or it is open and has
+// other answers or readers. It returns the last answer.
+func (c *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
+	d := c.Definition
+	r := c.findLastAnswer(l.Name, d.SetAt(l.Name, was))
+	s.stopped = r.Answer == procedure.NoAnswer
+	s.stages = append(slices.Clip(s.stages), l.Name)
+	given := l.Ask.Answer(r.Answer)
+	again := c.isMisaddressed(l.Ask.Who, was, is)
+	switch {
+	case s.stopped:
+		isSame := func(a, b Answer) bool { return a.Answer == b.Answer }
+		again = again || c.moved || l.Ask.Lapses(was) != l.Ask.Lapses(is) ||
+			!slices.EqualFunc(l.Ask.OfferedAnswers(was), l.Ask.OfferedAnswers(is), isSame)
+	case r.Answer == procedure.Silent:
+		again = again || l.Ask.Lapses(was) && !l.Ask.Lapses(is)
+	case given != nil:
+		again = again || was.Hold(given.When) && !is.Hold(given.When)
+	}
+	if again {
+		c.noteChange(s, &c.rework.Stages, l)
+	}
+	if given != nil && given.Pays {
+		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Type != procedure.FieldMoney || len(f.Only) > 0 })
+		c.refuseIfChanged(procedure.Map(amounts, func(f Field) string { return f.Name }), was, is, "是发放的依据，款项已经发放",
+			"发放以后金额不再改动", "少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+fileAnew)
+		c.passNoReturn(s, "款项已经发放")
+	}
+	return r
+}
+
+// findLastAnswer returns the result of a stage's last round for one unit and period. It has no answer if that round is open.
+func (c *tracer) findLastAnswer(stage string, set procedure.Set) Result {
+	var last procedure.OpenedTask
+	for _, t := range c.Tasks {
+		if t.Stage == stage && t.Set == set && t.Added == "" {
+			last = t
+		}
+	}
+	if set == (procedure.Set{}) {
+		for _, exit := range slices.Backward(c.Exits) {
+			if exit.Stage == stage && !c.IsUnfinished(stage) {
+				return c.resultOf(exit)
+			}
+		}
+		return Result{}
+	}
+	for _, a := range slices.Backward(c.Answers) { // an exit does not name its set
+		if a.Task == last.Task {
+			return resultOfAnswer(a.Answered)
+		}
+	}
+	isSilence := func(e procedure.Event) bool {
+		var dropped procedure.Dropped
+		return e.Type == procedure.TaskClosed && json.Unmarshal(e.Data, &dropped) == nil && dropped.Task == last.Task &&
+			dropped.Cause == procedure.DropSilent
+	}
+	if slices.ContainsFunc(c.Was, isSilence) {
+		return Result{Answer: procedure.Silent}
+	}
+	return Result{}
+}
+
+// traceNotice notes a display that prints a corrected value, and returns how a display with objections has ended.
+func (c *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
+	if l.Show.For == nil {
+		return Result{}
+	}
+	if differIn(was, is, l.neededNames()...) {
+		s.displays = append(slices.Clip(s.displays), l.Name)
+	}
+	s.stopped = slices.Contains(c.waits, DisplayClock(l.Name, was))
+	if l.objectionStage() == "" {
+		return Result{}
+	}
+	var posted int64
+	for _, n := range c.Notices {
+		if n.What == l.Name {
+			posted = n.Seq
+		}
+	}
+	if slices.ContainsFunc(c.Entries, func(e procedure.StageEntry) bool { return e.Stage == l.objectionStage() && e.Seq > posted }) {
+		return Result{Answer: Opposed}
+	}
+	return Result{Answer: Unopposed}
+}
+
+// DisplayClock returns the name of the clock and the wait of a line's display.
+func DisplayClock(line string, values Values) string { return "display:" + line + values.Get(Unit).Is }
+
+// traceChild refuses the correction of what a linked case has taken over. Before that case is filed, its task is opened again.
+func (c *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
+	//workflowcheck:ignore the values are sorted
+	taken := slices.Concat(slices.Sorted(maps.Values(l.Open.Take)), l.neededNames())
+	var child procedure.Child
+	for _, opened := range c.Children {
+		if LineOf(opened.Key) == l.Name {
+			child = opened.Child
+		}
+	}
+	isFiling := c.IsUnfinished(l.Name+procedure.ChildStartSuffix) || c.IsUnfinished(l.Name+procedure.ChildFailedSuffix)
+	if isFiling || child.Case == "" {
+		if c.moved || differIn(was, is, taken...) {
+			c.noteChange(s, &c.rework.Lines, l)
+		}
+		s.stopped = true
+		return Result{}
+	}
+	c.refuseIfChanged(taken, was, is, "已经带入"+child.Title(), "带入另一件办件的内容在那一件里更正", "请在 "+child.Case+" 里更正；影响本件结果的，"+fileAnew)
+	c.passNoReturn(s, child.Title()+"已经发起")
+	s.stopped = !slices.ContainsFunc(c.Outcomes, func(o procedure.ChildNews) bool { return o.Key == child.Key })
+	return Result{Answer: procedure.Answer(was.Get(l.Name).Is)}
+}
+
+// traceNested follows the lists within a line, and returns s with the lines of all of them.
+func (c *tracer) traceNested(l Line, known, was, is Values, s stretch) stretch {
+	if l.Every != nil {
+		return c.tracePeriods(l, known, s)
+	}
+	var lanes []stretch
+	for _, lane := range l.Side {
+		lanes = append(lanes, c.traceList(lane.Do, known, stretch{changed: s.changed}))
+	}
+	if l.Each != nil {
+		if !slices.Equal(unitsOf(was.Get(l.Each.Of)), unitsOf(is.Get(l.Each.Of))) {
+			c.noteChange(&s, &c.rework.Lines, l)
+		}
+		for _, h := range was.Get(l.Each.Of).Holders {
+			lanes = append(lanes, c.traceList(l.Each.Do, known.With(UnitValue(h)), stretch{changed: s.changed}))
+		}
+	}
+	if slices.ContainsFunc(lanes, func(lane stretch) bool { return lane.cut }) {
+		s = stretch{cut: true}
+	}
+	s.out = ""
+	for _, lane := range lanes {
+		s.stages = slices.Concat(s.stages, lane.stages)
+		s.displays = slices.Concat(s.displays, lane.displays)
+		s.copies = slices.Concat(s.copies, lane.copies)
+		s.changed = cmp.Or(s.changed, lane.changed)
+		s.out = cmp.Or(s.out, lane.out)
+		s.stopped = s.stopped || lane.stopped
+	}
+	s.stopped = s.stopped && s.out == "" // a lane that jumps out ends the others
+	return s
+}
+
+// UnitValue returns the value by which the lines of an `each` know their unit.
+func UnitValue(h procedure.Holder) Value {
+	return Value{Name: Unit, Is: h.Unit, Text: h.UnitName, Holders: []procedure.Holder{h}}
+}
+
+// tracePeriods follows the periods of an `every` that have their own fields, or else the last one. Only the current period can be
+// repeated.
+func (c *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
+	c.passNoReturn(&s, "本件已经开始按期办理")
+	isWaiting := slices.Contains(c.waits, l.Name)
+	periods := countTrue(slices.Contains(c.waited, l.Name))
+	for _, t := range c.Tasks {
+		if c.Definition.Scope(t.Stage).Periods == l.Name && c.Definition.SetAt(l.Name, known).Covers(t.Set) {
+			n, _ := strconv.Atoi(t.Set.Period) // the workflow has written it
+			periods = max(periods, n)
+		}
+	}
+	for n := 1; n <= periods; n++ {
+		period := c.traceList(l.Every.Do, known.With(Value{Name: Round, Is: strconv.Itoa(n)}), s)
+		if n == periods && !isWaiting && (period.stopped || period.out != "") {
+			return period
+		}
+		c.passNoReturn(&period, "那一期已经办完")
+	}
+	s.stopped = isWaiting
+	return s
+}
+
+// readWaits sets c.waits and c.waited.
+func (c *tracer) readWaits() {
+	for _, e := range c.Was {
+		var w procedure.Waiting
+		if e.Type != procedure.WaitOpened && e.Type != procedure.WaitClosed || json.Unmarshal(e.Data, &w) != nil {
+			continue
+		}
+		if e.Type == procedure.WaitOpened {
+			c.waits = append(c.waits, w.What)
+		} else if i := slices.Index(c.waits, w.What); i >= 0 {
+			c.waits, c.waited = slices.Delete(c.waits, i, i+1), append(c.waited, w.What)
+		}
+	}
+}

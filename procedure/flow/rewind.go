@@ -1,0 +1,306 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// A correction (更正) that changes the path sends a list back to the first line that it changes. Its track keeps the results of the lines that it had carried
+// out, and the new walk takes those over without asking anybody. They are data, so they outlast a checkpoint.
+
+// Standing is a line of an earlier walk whose result stands.
+type Standing struct {
+	Line   string   `json:"line"`
+	Result Result   `json:"result,omitzero"`
+	Inner  []*Track `json:"inner,omitempty"` // of a line with lanes: the track with which each begins
+}
+
+// Redo is what a correction wants done again.
+type Redo struct {
+	Lines []string
+	Units []string // the only units of an `each` that it concerns; none: all
+}
+
+// NewRedo returns what the correction made wants done again. It must have a Rework.
+func (d *Definition) NewRedo(made procedure.Correction) Redo {
+	redo := Redo{Lines: slices.Concat(made.Rework.Stages, made.Rework.Notices, made.Rework.Lines)}
+	if !slices.ContainsFunc(made.Fields, func(name string) bool { return d.Field(name) != nil }) {
+		redo.Units = made.Units
+	}
+	return redo
+}
+
+// Within returns the part of r that concerns a lane.
+func (r Redo) Within(lane *Track) Redo {
+	if unit := lane.Own.Get(Unit).Is; unit != "" && len(r.Units) > 0 && !slices.Contains(r.Units, unit) {
+		return Redo{}
+	}
+	return r
+}
+
+// Concerns reports whether the walk t through list must go back: a line that it has passed or stands at is done again. Lanes that
+// are still running go back on their own.
+func (r Redo) Concerns(t *Track, list []Line) bool { return r.findFirstVisit(t, list) >= 0 }
+
+// findFirstVisit returns how many lines the walk t has passed before the first that r concerns, or -1.
+func (r Redo) findFirstVisit(t *Track, list []Line) int {
+	for n, at := range append(t.passedIndexes(), t.Walk.At) {
+		if at >= len(list) {
+			continue
+		}
+		if slices.Contains(r.Lines, list[at].Name) {
+			return n
+		}
+		done, lists := t.findDone(list[at].Name), list[at].Lists()
+		if done == nil || list[at].Every != nil {
+			continue
+		}
+		for i, lane := range done.Inner {
+			if lane.ID == 0 && r.Within(lane).Concerns(lane, lists[min(i, len(lists)-1)]) {
+				return n
+			}
+		}
+	}
+	return -1
+}
+
+// Rewind returns the track with which the walk t through list goes on at the first line that redo concerns. It does not change t.
+func (d *Definition) Rewind(t *Track, list []Line, redo Redo) *Track {
+	kept := redo.findFirstVisit(t, list)
+	next := d.collectStanding(t, list, kept, redo)
+	next.ID, next.Walk.Path = t.ID, slices.Clip(t.Walk.Path[:kept])
+	next.Walk.At = append(t.passedIndexes(), t.Walk.At)[kept]
+	for _, v := range next.Walk.Path {
+		if done := t.findDone(list[v.At].Name); done != nil {
+			next.Done = append(next.Done, *done)
+		}
+		if list[v.At].Name == t.Walk.Aside {
+			next.Walk.Aside = t.Walk.Aside
+		}
+	}
+	return next
+}
+
+// collectStanding returns a track with the results of the walk t that stand, without those of the first kept lines.
+func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo) *Track {
+	next := &Track{Own: t.Own, Walk: Walk{Known: t.Walk.Known}}
+	path := t.passedIndexes()[kept:]
+	reached := append(slices.Clip(path), t.Walk.At)
+	for i, at := range reached {
+		if at >= len(list) || t.findDone(list[at].Name) == nil || next.findStanding(list[at].Name) >= 0 {
+			continue
+		}
+		l, hasEnded := list[at], i < len(path)
+		step := Standing{Line: l.Name}
+		switch lists := l.Lists(); {
+		case l.Every == nil && len(lists) > 0:
+			for n, lane := range t.findDone(l.Name).Inner {
+				step.Inner = append(step.Inner, d.collectStanding(lane, lists[min(n, len(lists)-1)], 0, redo.Within(lane)))
+			}
+		case !hasEnded || l.Go != "" || slices.Contains(redo.Lines, l.Name):
+			continue
+		case l.Every != nil && reached[i+1] == at:
+			step.Result.Go = t.Walk.Out
+		case l.Every != nil && reached[i+1] != at+1:
+			step.Result.Go = list[reached[i+1]].Name
+		case l.objectionStage() != "":
+			step.Result.Answer = Unopposed
+			if reached[i+1] == lineIndex(list, l.objectionStage()) {
+				step.Result.Answer = Opposed
+			}
+		default:
+			step.Result = d.readResult(l, t.Walk.Known)
+		}
+		if step.Result.Answer != procedure.Return {
+			next.Standing = append(next.Standing, step)
+		}
+	}
+	for _, step := range t.Standing { // the walk had gone back before, and has not come to these yet
+		if !slices.Contains(redo.Lines, step.Line) && next.findStanding(step.Line) < 0 {
+			next.Standing = append(next.Standing, step.without(redo))
+		}
+	}
+	for _, at := range path { // the new walk learns these again, unless it skips their lines
+		next.Walk.Known = d.forget(next.Walk.Known, list[at])
+	}
+	return next
+}
+
+// without returns s without the results in its lanes that redo names.
+func (s Standing) without(redo Redo) Standing {
+	s.Inner = procedure.Map(s.Inner, func(lane *Track) *Track {
+		kept := &Track{Own: lane.Own}
+		for _, step := range lane.Standing {
+			if own := redo.Within(lane); !slices.Contains(own.Lines, step.Line) {
+				kept.Standing = append(kept.Standing, step.without(own))
+			}
+		}
+		return kept
+	})
+	return s
+}
+
+// readResult returns the result of a line from the values that it has left.
+func (d *Definition) readResult(l Line, known Values) Result {
+	r := Result{Answer: procedure.Answer(known.Get(l.Name).Is)}
+	if l.Ask == nil {
+		return r
+	}
+	r.Learnt = d.Own(l.Name, known)
+	if a := l.Ask.Answer(r.Answer); a != nil && a.Names != nil && len(known.Get(a.Names.As).Holders) > 0 {
+		named := known.Get(a.Names.As).Holders
+		r.Named, r.Also = named[0], named[1:]
+	}
+	return r
+}
+
+// forget returns known without the answers of the stages in a line. What a repetition has left stays.
+func (d *Definition) forget(known Values, l Line) Values {
+	if l.Every != nil {
+		return known
+	}
+	for _, inner := range slices.Concat(l.Lists()...) {
+		known = d.forget(known, inner)
+	}
+	return slices.DeleteFunc(slices.Clone(known), func(v Value) bool { return l.Ask != nil && v.Name == l.Name })
+}
+
+func (t *Track) findStanding(line string) int {
+	return slices.IndexFunc(t.Standing, func(s Standing) bool { return s.Line == line })
+}
+
+// TakeStanding removes and returns the standing result of a line, so that a loop carries the line out anew.
+func (t *Track) TakeStanding(line string) (Standing, bool) {
+	i := t.findStanding(line)
+	if i < 0 {
+		return Standing{}, false
+	}
+	step := t.Standing[i]
+	t.Standing = slices.Delete(slices.Clone(t.Standing), i, i+1)
+	return step, true
+}
+
+// OfLane returns the standing results of the lane with the index i, or of the lane of the unit in own.
+func (s Standing) OfLane(i int, own Values) []Standing {
+	for n, lane := range s.Inner {
+		if unit := own.Get(Unit).Is; unit == "" && n == i || unit != "" && unit == lane.Own.Get(Unit).Is {
+			return lane.Standing
+		}
+	}
+	return nil
+}
+
+// LapseStanding drops the standing results that a new answer to the stage l outdates: those of the lines that read it, or all if the
+// answer has come with a form (filled), which drops the fields of later stages.
+func (d *Definition) LapseStanding(t *Track, l Line, filled bool) {
+	if filled {
+		t.Standing = nil
+	}
+	d.lapseReaders(t, l.namesWritten())
+}
+
+// lapseReaders drops the standing results of the lines that read one of the names.
+func (d *Definition) lapseReaders(t *Track, names []string) {
+	t.Standing = slices.DeleteFunc(slices.Clone(t.Standing), func(s Standing) bool {
+		later := d.Line(s.Line)
+		return later == nil || slices.ContainsFunc(flattenLines([]Line{*later}), func(inner *Line) bool {
+			read := d.namesRead(*inner)
+			if inner.Ask != nil && slices.Contains([]procedure.Where{procedure.AtStreets, procedure.AtCommunities}, procedure.Where(inner.Ask.Who.At)) {
+				read = append(read, d.Concerned)
+			}
+			return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(read, name) })
+		})
+	})
+}
+
+// CorrectedLane is procedure.LaneFacts, decoded.
+type CorrectedLane struct {
+	Stage  string
+	Set    procedure.Set
+	Values Values
+}
+
+// Correct replaces the numbers that lanes have entered, and drops those of the units that form no longer lists.
+func (s *Sets) Correct(d *Definition, lanes []CorrectedLane, form Values) {
+	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool { return !d.listsUnit(form, c.Stage, c.Set.Unit) })
+	for _, lane := range lanes {
+		for _, v := range lane.Values {
+			s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool { return c.Field == v.Name && c.Set == lane.Set })
+			if f := d.Field(v.Name); f.isNumeric() && d.isPerSet(*f) && v.number() != missing {
+				s.Cells = append(s.Cells, Cell{Field: v.Name, Stage: lane.Stage, Set: lane.Set, N: v.number()})
+			}
+		}
+	}
+}
+
+// CorrectKnown returns known with the corrected values of the lanes whose answers it has.
+func (d *Definition) CorrectKnown(known Values, lanes []CorrectedLane) Values {
+	for _, lane := range lanes {
+		if known.Get(lane.Stage).Is != "" && d.SetAt(lane.Stage, known) == lane.Set {
+			known = known.With(lane.Values...)
+		}
+	}
+	return known
+}
+
+// Restatement is the corrected state of a case that its tracks have copied from.
+type Restatement struct {
+	Form   Values
+	Fields []string // that are corrected
+	Lanes  []CorrectedLane
+	Sets   *Sets
+}
+
+// Restate gives the walk t through list and its lanes the corrected values, so that Advance does not take them for a change. totals
+// are those of the enclosing lists.
+func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values) {
+	for _, at := range append(t.passedIndexes(), t.Walk.At) {
+		if at >= len(list) || t.findDone(list[at].Name) == nil {
+			continue
+		}
+		l := list[at]
+		lists := l.Lists()
+		for i, lane := range t.findDone(l.Name).Inner {
+			d.Restate(lane, lists[min(i, len(lists)-1)], r, totals)
+		}
+		if at != t.Walk.At {
+			totals = totals.With(r.Sets.Totals(d, l, d.SetAt(l.Name, t.Walk.Known))...)
+		}
+	}
+	t.Walk.Known = d.CorrectKnown(t.Walk.Known, r.Lanes).With(totals...)
+	values := r.Form.With(t.Walk.Known...)
+	t.Walk.Path, t.Walk.Returned = d.restateVisits(t.Walk.Path, values), d.restateVisits(t.Walk.Returned, values)
+	d.lapseReaders(t, r.Fields) // the server has compared the lines only up to where the case stands
+	d.restateStanding(t, r.Lanes, t.Walk.Known)
+}
+
+// restateVisits returns the visits with the corrected values of the fields that they have read.
+func (d *Definition) restateVisits(visits []Visit, values Values) []Visit {
+	visits = slices.Clone(visits)
+	for i, visit := range visits {
+		visits[i].Inputs = procedure.Map(visit.Inputs, func(was Value) Value {
+			if d.Field(was.Name) == nil && was.Name != string(procedure.AtCommunities) {
+				return was
+			}
+			is := values.Get(was.Name)
+			is.Name = was.Name
+			return is
+		})
+	}
+	return visits
+}
+
+// restateStanding corrects the lanes' values in the standing results of t. known has its unit and period.
+func (d *Definition) restateStanding(t *Track, lanes []CorrectedLane, known Values) {
+	for i, step := range t.Standing {
+		for _, lane := range lanes {
+			if lane.Stage == step.Line && d.SetAt(lane.Stage, known) == lane.Set {
+				t.Standing[i].Result.Learnt = t.Standing[i].Result.Learnt.With(lane.Values...)
+			}
+		}
+		for _, inner := range step.Inner {
+			d.restateStanding(inner, lanes, known.With(inner.Own...))
+		}
+	}
+}

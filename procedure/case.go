@@ -54,17 +54,18 @@ func (f Filing) WorkflowType() Kind {
 
 // Resume is the state that a case passes to its next run when its history has grown long (continue-as-new).
 type Resume struct {
-	Seq        int64              `json:"seq"` // last event recorded
-	Rounds     map[string]int     `json:"rounds"`
-	Seen       map[string]Receipt `json:"seen"` // recently applied commands: Temporal deduplicates update ids only within a run
-	Copies     []UnreadCopy       `json:"copies,omitempty"`
-	Executing  []string           `json:"executing"` // the units that carry out the work
-	Complaints []string           `json:"complaints,omitempty"`
-	Suspended  *time.Time         `json:"suspended,omitempty"` // when an operator suspended the case, if it is suspended
-	Period     int                `json:"period"`              // the next period of the execution, from 1
-	Published  int                `json:"published"`           // how many list versions the case has published
-	Children   []Child            `json:"children,omitempty"`  // cases that it has opened
-	Open       json.RawMessage    `json:"open,omitempty"`      // the rounds that are open, in the format of package workflows
+	Seq         int64              `json:"seq"` // last event recorded
+	Rounds      map[string]int     `json:"rounds"`
+	Seen        map[string]Receipt `json:"seen"` // recently applied commands: Temporal deduplicates update ids only within a run
+	Copies      []UnreadCopy       `json:"copies,omitempty"`
+	Executing   []string           `json:"executing"` // the units that carry out the work
+	Complaints  []string           `json:"complaints,omitempty"`
+	Suspended   *time.Time         `json:"suspended,omitempty"`   // when an operator suspended the case, if it is suspended
+	Period      int                `json:"period"`                // the next period of the execution, from 1
+	Published   int                `json:"published"`             // how many list versions the case has published
+	Corrections int                `json:"corrections,omitempty"` // how often its form has changed
+	Children    []Child            `json:"children,omitempty"`    // cases that it has opened
+	Open        json.RawMessage    `json:"open,omitempty"`        // the rounds that are open, in the format of package workflows
 	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only Seq is set with it.
 	Flow []byte `json:"flow,omitempty"`
 }

@@ -26,6 +26,7 @@ type Correction struct {
 	Notices []Posted       `json:"notices,omitempty"`
 	Entries []Registered   `json:"entries,omitempty"` // the register entries to write again
 	Letters []IssuedLetter `json:"letters,omitempty"` // the letters to issue again
+	Receipt *Issued        `json:"receipt,omitempty"` // replaces the receipt that the case has issued
 	// Lanes are the corrected values that lanes have entered, and Units the units whose entries had the slips.
 	Lanes []LaneFacts `json:"lanes,omitempty"`
 	Units []string    `json:"units,omitempty"`
@@ -159,12 +160,13 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	return nil
 }
 
-// checkNotHeld refuses to answer t while a correction waits that will send the case back, or while t's own answer waits.
+// checkNotHeld refuses to answer t while a correction waits that will send the case back or that the answer might overtake, or
+// while t's own answer waits.
 func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 	if p := d.Correction; p.HasAnswerTo(t.Task) {
 		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
 	}
-	if p := d.Correction; p.IsHolding(t.Stage.Name) {
+	if p := d.Correction; p.IsHolding(t.Stage.Name) || p != nil && t.Stage.AwaitsCorrection {
 		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, quoteTitles(p.Titles))
 	}
 	return nil

@@ -78,6 +78,9 @@ func OncePosted(codes ...string) Condition {
 	}
 }
 
+// OnceClosed is the condition that the case has ended.
+func OnceClosed(p Progress) bool { return p.Closing != nil }
+
 // Matches reports whether the trigger selects a correction that changes these fields and facts now.
 func (t Trigger) Matches(fields, facts []string, now Progress) bool {
 	return (shareElement(t.Fields, fields) || shareElement(t.Facts, facts)) && (t.Once == nil || t.Once(now))
@@ -85,6 +88,11 @@ func (t Trigger) Matches(fields, facts []string, now Progress) bool {
 
 func shareElement(a, b []string) bool {
 	return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
+}
+
+// AreClerical reports whether there are fields, and nobody reviews any of them.
+func (r CorrectionRules) AreClerical(fields []string) bool {
+	return len(fields) > 0 && !slices.ContainsFunc(fields, func(field string) bool { return !slices.Contains(r.Clerical, field) })
 }
 
 // FindFinal returns the refusal of a correction that changes these fields and facts after their point of no return, or nil.

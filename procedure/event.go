@@ -307,9 +307,10 @@ func (a Answered) Words() string {
 
 // Amends marks an event whose fields are the corrected application, which is the current one from then on.
 type Amends struct {
-	Version int    `json:"version"` // from 2: the first is the filing
-	Title   string `json:"title"`
-	Filled  bool   `json:"filled,omitempty"` // the stage only filled in its own fields; not a correction
+	Version  int    `json:"version"` // from 2: the first is the filing
+	Title    string `json:"title"`
+	Filled   bool   `json:"filled,omitempty"`   // the stage only filled in its own fields; not a correction
+	Clerical bool   `json:"clerical,omitempty"` // see Amended.Clerical
 	// KeptFrom is set if the case has turned out to be a complaint about this community. See Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
 	Urgency  Urgency `json:"urgency,omitempty"` // see Filing.Urgency

@@ -59,6 +59,8 @@ type Intake struct {
 	// DraftNotice returns the part of the published notice n that the workflow words, as it would read with these facts. A correction
 	// compares two drafts, so whatever does not come from the facts may be left out. It is nil if no notice quotes a fact.
 	DraftNotice func(facts []byte, n Posted) (Posted, error)
+	// DraftReceipt returns the text of the receipt that the workflow issues with these facts. A correction that changes it issues it again.
+	DraftReceipt func(facts []byte) (string, error)
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
 	ReadFormerNotice func(f Filing, n Posted) (Posted, error)
 

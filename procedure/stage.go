@@ -107,6 +107,8 @@ type Stage struct {
 	OptionalDuring string `json:"-"`
 	// Reviews are the fields that the stage approves, where the default of IsReviewOf is wrong. An empty list means none.
 	Reviews []string `json:"-"`
+	// AwaitsCorrection: the answer makes values final, so it cannot be given while a correction waits for its confirmation.
+	AwaitsCorrection bool `json:"-"`
 	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
 	Amends *Amendment `json:"-"`
 

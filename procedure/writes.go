@@ -118,7 +118,7 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	case i >= 0:
 		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
-		f.Message = fmt.Sprintf("「%s」从申请时起已经生效，补正不能更改。需要更改的，请撤销后重新申请。", title)
+		f.Message = fmt.Sprintf("「%s」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。", title)
 	default:
 		f.Message = fmt.Sprintf("「%s」在前面的环节已经确定，这里不能更改。", title)
 	}

@@ -218,7 +218,7 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 			return err
 		}
 		for i, c := range changes {
-			if c.Op == "add" && c.Item.Case == f.number {
+			if writesOwnItem(c, f.number) {
 				changes[i].Item = w.ApplyTo(c.Item)
 			}
 		}

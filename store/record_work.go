@@ -48,9 +48,9 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 	return nil
 }
 
-// addsOwnItem reports whether a published list adds the work that the case itself has applied for.
-func addsOwnItem(p procedure.Published, number string) bool {
-	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
+// writesOwnItem reports whether a change of the list adds or corrects the work that the case itself has applied for.
+func writesOwnItem(c procedure.ListChange, number string) bool {
+	return c.Op != "remove" && c.Item.Case == number
 }
 
 // intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in before) starts it.
@@ -66,10 +66,11 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 	return s.intakes[p.Filing.Kind], nil
 }
 
-// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that adds that work.
+// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that writes that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
-	if json.Unmarshal(e.Data, &p) != nil || !addsOwnItem(p, e.Case) {
+	isOwn := func(c procedure.ListChange) bool { return writesOwnItem(c, e.Case) }
+	if json.Unmarshal(e.Data, &p) != nil || !slices.ContainsFunc(p.Changes, isOwn) {
 		return nil
 	}
 	intake, err := s.intakeOf(tx, e.Case, before)

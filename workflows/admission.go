@@ -22,63 +22,88 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := admissionCase{k, &facts, &execution{}}
+	c := admissionCase{k, &facts, &execution{reported: map[string]int{}}}
+
+	c.OnCorrection(c.followCorrection)
 
 	if filing.Resume != nil { // the execution goes on in a new run
 		c.OnAbort(removeFromList)
+		c.run.listed, c.run.regularised = true, true
 		c.resumeHandovers(filing.Resume.Open)
 		return c.execute(filing.Resume.Period)
 	}
 
-	// Work that the government has declared an emergency starts at once, and lapses unless it is approved in time.
-	regularised := func() {}
-	if facts.Urgent {
-		regularised = c.startUrgently()
-	}
-
+	c.followUrgency()
 	var heard []string
+	var ended *procedure.Outcome
+	c.Repeatable(func() { ended = c.admitAndFund(&heard) })
+	if ended != nil {
+		return c.CloseWith(*ended)
+	}
+	c.startHandovers()
+	c.Phase(procedure.Executing, c.startText())
+	c.awaitStart()
+	c.notifyOfUnconfirmed()
+	c.Expect(c.executionWait())
+	return c.execute(c.firstPeriod())
+}
+
+// admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends on the way,
+// or nil. It adds the communities that are heard to *heard.
+func (c admissionCase) admitAndFund(heard *[]string) *procedure.Outcome {
+	c.undoAdmission()
 	decision := c.Chain(
 		Step{[]procedure.Stage{admission.FormalReview}, runFormalReview},
-		c.hearingsStep(&heard),
+		c.hearingsStep(heard),
 		One(admission.JointReview),
 		One(admission.Decision),
 	)
 	c.Stop(c.runningClock(admission.DecisionClock))
-	switch decision {
-	case procedure.Refuse:
-		return c.Close(procedure.Refused, "不予受理")
-	case procedure.Abandon:
-		return c.Close(procedure.Withdrawn, "申请单位放弃补正")
-	case procedure.Object:
-		return c.CloseWith(admission.Rejection(c.filing.Figures))
+	switch {
+	case c.isUnwinding():
+		return nil
+	case decision == procedure.Refuse:
+		return &procedure.Outcome{State: procedure.Refused, Result: "不予受理"}
+	case decision == procedure.Abandon:
+		return &procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位放弃补正"}
+	case decision == procedure.Object:
+		return new(admission.Rejection(c.filing.Figures))
 	}
 
 	c.Approve()
 	c.watchLastDay()
 	c.Decide(admission.Publication)
+	if c.isUnwinding() {
+		return nil
+	}
+	c.stopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
 	if c.hasExpired("expired-unpublished") {
-		return c.Close(procedure.Lapsed, "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请")
+		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
 	}
 	c.addToList(decision)
-	c.notifyExcluded(heard)
+	c.notifyExcluded(*heard)
 	if c.usesNewPath("admitted communities are told") {
 		c.CopyTo("这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始", admission.CommunityHearing.Seat, "")
 	}
-	regularised()
+	c.run.regularised = true
+	c.followUrgency()
 
-	// The money comes first: no community takes the matter on before it has arrived.
-	c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()))
+	c.askForFunds()
 	if c.hasExpired("expired-unfunded") {
 		c.cleanUp(removeFromList, "到期自动退出")
-		return c.Close(procedure.Lapsed, "拨付经费时已经过了事项的结束日期，没有交给社区执行")
+		return &procedure.Outcome{State: procedure.Lapsed, Result: "拨付经费时已经过了事项的结束日期，没有交给社区执行"}
 	}
-	c.startHandovers()
-	c.Phase(procedure.Executing, c.startText())
-	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
-		Basis: admission.Handover.Basis}, never)
-	c.notifyOfUnconfirmed()
-	c.Expect(c.executionWait())
-	return c.execute(c.firstPeriod())
+	return nil
+}
+
+// askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start or amount
+// replaces the task.
+func (c admissionCase) askForFunds() {
+	for again := true; again && !c.isOver(); {
+		changed := changeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
+		answer := c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()), Until(changed), withCloseReason(whyReplaced))
+		again = answer == procedure.NoAnswer && changed()
+	}
 }
 
 type admissionCase struct {
@@ -124,7 +149,9 @@ func runFormalReview(c Case, again []Option) *round {
 	}
 	if r != nil && r.answer == procedure.Accept {
 		c.Stop(c.runningClock(admission.AcceptanceClock))
-		if c.runningClock(admission.DecisionClock) == nil {
+		if running := c.runningClock(admission.DecisionClock); running != nil {
+			c.lane.section.keepClock(running)
+		} else {
 			c.Start(admission.DecisionClock, "审批时限", procedure.Span{Figure: admission.DecisionPeriod, Unit: calendar.Workday}, admission.Decision.Basis)
 		}
 	}
@@ -154,20 +181,47 @@ func requestCorrection(c Case, review *round) *round {
 	}
 }
 
-// startUrgently starts an emergency matter before its approval (紧急通道): it sends the communities a copy, and starts the clock
-// for the approval. The case lapses unless the returned function is called before that clock runs out.
-func (c admissionCase) startUrgently() (regularised func()) {
-	for _, unit := range c.matter.Communities {
-		c.CopyTo("紧急事项先行进入，正在补办手续", admission.Target(), unit)
+// followUrgency starts an emergency matter before its approval (紧急通道): it sends the communities a copy, and starts a clock at
+// whose end the case lapses. Called again, it stops that clock if the matter has been published or is not urgent after all, and
+// tells the communities that a correction has added or removed.
+func (c admissionCase) followUrgency() {
+	const title = "紧急事项补办时限"
+	if !c.run.regularised {
+		c.notifyOfUrgency()
 	}
-	return c.Lapse("紧急事项补办时限", procedure.Span{Figure: admission.Regularisation, Unit: calendar.Workday},
-		procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}, "紧急事项逾期未补办手续，已失效")
+	switch running := c.runningClock(title); {
+	case c.run.regularised || !c.matter.Urgent:
+		c.Stop(running)
+	case running == nil:
+		c.Lapse(title, procedure.Span{Figure: admission.Regularisation, Unit: calendar.Workday},
+			procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}, "紧急事项逾期未补办手续，已失效")
+	}
+}
+
+// notifyOfUrgency tells each community that must start before the approval, or no longer must, unless it has been told so.
+func (c admissionCase) notifyOfUrgency() {
+	told := c.run.startedEarly
+	c.run.startedEarly = nil
+	if c.matter.Urgent {
+		c.run.startedEarly = c.matter.Communities
+	}
+	for _, unit := range c.run.startedEarly {
+		if !slices.Contains(told, unit) {
+			c.CopyTo("紧急事项先行进入，正在补办手续", admission.Target(), unit)
+		}
+	}
+	for _, unit := range told {
+		if !slices.Contains(c.run.startedEarly, unit) {
+			c.CopyTo("申请已经更正，不用按紧急事项先行承担这项工作", admission.Target(), unit)
+		}
+	}
 }
 
 // addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
 // ends early. decision only selects the notice's wording. The activity that stores the event adds the work and its conditions.
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.OnAbort(removeFromList)
+	c.run.listed = true
 	why := "准入"
 	if decision == procedure.AgreeIf {
 		why = "附条件准入"

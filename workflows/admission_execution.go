@@ -27,11 +27,29 @@ func (c admissionCase) reportingPeriod(n int) period {
 
 // firstPeriod returns the number of the first period to report on: the current one, or 1 in histories without separateStarts.
 func (c admissionCase) firstPeriod() int {
+	if !c.run.separateStarts {
+		return 1
+	}
+	return c.currentPeriod().n
+}
+
+// currentPeriod returns the reporting period in which today lies, or else the first or the last one.
+func (c admissionCase) currentPeriod() period {
 	p := c.reportingPeriod(1)
-	for c.run.separateStarts && !p.last && c.today().After(p.end) {
+	for !p.last && c.today().After(p.end) {
 		p = c.reportingPeriod(p.n + 1)
 	}
-	return p.n
+	return p
+}
+
+// awaitStart waits for the matter's first day, wherever a correction moves it.
+func (c admissionCase) awaitStart() {
+	for again := true; again && !c.isOver(); {
+		moved := changeOf(c.Case, func() calendar.Date { return c.matter.Start })
+		c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
+			Basis: admission.Handover.Basis}, moved)
+		again = moved()
+	}
 }
 
 // executionWait returns the description of the case's wait for the end of the matter's execution.
@@ -47,26 +65,18 @@ func (c admissionCase) executionWait() procedure.Waiting {
 // a revocation it removes the matter from the list and closes the case. It continues as new when the history is long.
 func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
+	run.reporting = true
 	ended, continues := false, false
 	c.Together(func(k Case) {
 		run.revoked = c.onLane(k).examineComplaints(func() bool { return ended || continues })
 	}, func(k Case) {
-		for ; !k.isOver() && !run.revoked; n++ {
-			continues = k.shouldContinueAsNew(run.handovers...)
-			if continues {
-				return
-			}
-			p := c.reportingPeriod(n)
-			c.onLane(k).runPeriod(p)
-			if p.last {
-				break
-			}
-		}
-		ended = true
+		n, continues = c.onLane(k).collectReports(n)
+		ended = !continues
 	})
 	if continues && !run.revoked {
 		return c.ContinueAsNew(n, run.handovers...)
 	}
+	run.reporting = false
 	c.endHandovers()
 	c.Settle(c.executionWait())
 	if run.revoked {
@@ -78,11 +88,58 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, c.endText())
 }
 
-// runPeriod asks each community that has started for its progress report of p, and waits for all reports and p's end, or a revocation.
+// collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new
+// before that, it returns the next period and true. After a correction of the dates it goes on with the period in which today lies.
+func (c admissionCase) collectReports(n int) (next int, continues bool) {
+	opened := 0 // the last period in this run: a new run would not know who has reported on it
+	for !c.isOver() && !c.run.revoked {
+		if n > opened && c.shouldContinueAsNew(c.run.handovers...) && !c.isInquiring() {
+			return n, true
+		}
+		opened = max(opened, n)
+		p := c.reportingPeriod(n)
+		c.runPeriod(p)
+		if c.reportingPeriod(n).last && !c.run.revoked { // a pending correction may move the last day
+			c.awaitChanges()
+		}
+		switch now := c.currentPeriod(); {
+		case !c.hasMoved(p) && c.reportingPeriod(n).last:
+			return n, false
+		case !c.hasMoved(p):
+			n++
+		case c.today().After(now.end):
+			return n, false
+		case c.today().Before(now.first):
+			c.awaitStart()
+			n = c.currentPeriod().n
+		default:
+			n = now.n
+		}
+	}
+	return n, false
+}
+
+// isInquiring reports whether a complaint is being examined, even if its task is not open yet.
+func (c admissionCase) isInquiring() bool {
+	return c.run.inquiring && c.usesNewPath("an inquiry stays in its run")
+}
+
+// hasMoved reports whether a correction has given the period p other days.
+func (c admissionCase) hasMoved(p period) bool {
+	now := c.reportingPeriod(p.n)
+	return now.first != p.first || now.end != p.end
+}
+
+// isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
+func (c admissionCase) isCutShort(p period) bool {
+	return c.run.revoked || c.runningConsequences == 0 && c.hasMoved(p)
+}
+
+// runPeriod asks each community that has started for its progress report of p. It waits for all reports and p's end, unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	c.run.period = &p
 	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
-	c.waitUntil(new(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
+	c.waitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.waitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
@@ -98,9 +155,16 @@ func (c admissionCase) joinPeriod(unit string) {
 	c.run.lateReports--
 }
 
+// askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction moved p.
 func (c admissionCase) askForProgress(unit string, p period) {
+	if c.run.reported[unit] >= p.n {
+		return
+	}
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
-	c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.run.revoked }))
+	answer := c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.isCutShort(p) }))
+	if answer != procedure.NoAnswer {
+		c.run.reported[unit] = p.n
+	}
 }
 
 // examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an inquiry
@@ -112,8 +176,11 @@ func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
 			continue
 		}
 		c.caseState.complaints = c.complaints[1:]
+		c.run.inquiring = true
 		c.CopyTo("社区反映加码", admission.Supervisor(), "")
-		if c.Decide(admission.Inquiry, Until(ended)) == procedure.Revoke {
+		answer := c.Decide(admission.Inquiry, Until(ended))
+		c.run.inquiring = false
+		if answer == procedure.Revoke {
 			return true
 		}
 	}

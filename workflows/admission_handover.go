@@ -7,6 +7,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -15,6 +16,11 @@ import (
 
 // execution is the state that the lanes of an admitted matter share.
 type execution struct {
+	startedEarly []string // the communities that were told to start an urgent matter before its approval
+	regularised  bool     // the matter has been published, so its urgency no longer matters
+	listed       bool     // it is on the district's list
+	lastDayWatch int      // the number of the lane that watches the last day; an earlier one ends
+
 	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
 	separateStarts bool
 	funded         bool
@@ -25,20 +31,27 @@ type execution struct {
 	handovers     []*resumableRound
 	handoverLanes int // how many handover lanes are running
 
-	period      *period // the period whose reports are open; nil between periods
-	lateReports int     // open reports of communities that have started during the period
+	reporting   bool           // the reporting periods have begun and not ended
+	reported    map[string]int // the last period for which each community's task has ended, in this run
+	period      *period        // the period whose reports are open; nil between periods
+	lateReports int            // open reports of communities that have started during the period
+	inquiring   bool           // a complaint has left the queue, and its inquiry has not ended
 	revoked     bool
 	ended       bool
 }
 
-// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money.
+// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money. It
+// replaces the lane that an earlier call has started.
 //
 // The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a case that
 // already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
+	c.run.lastDayWatch++
+	watch := c.run.lastDayWatch
+	unneeded := func() bool { return c.run.started || c.run.lastDayWatch != watch }
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		side := c.onLane(Case{ctx: ctx, lane: c.newDetachedLane(), caseState: c.caseState})
-		finished := func() bool { return c.run.started || side.isOver() }
+		finished := func() bool { return unneeded() || side.isOver() }
 		for !side.usesNewPath("separate-starts@" + side.today().String()) {
 			seq := c.seq
 			if workflow.Await(ctx, func() bool { return c.seq != seq || finished() }) != nil || finished() {
@@ -55,7 +68,7 @@ func (c admissionCase) watchLastDay() {
 			return
 		}
 		defer c.markIdle(side.lane)
-		if !side.waitUntil(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
+		if !side.waitUntil(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || unneeded() }) {
 			side.endUnexecuted()
 		}
 	})
@@ -70,7 +83,7 @@ func (c admissionCase) endUnexecuted() {
 		result = "到结束日期还没有进入执行，没有社区报送进展"
 	case c.run.funded:
 		result = "到结束日期没有一个社区确认经费到位，没有社区执行"
-	case c.published > 0:
+	case c.run.listed:
 		result = "到结束日期还没有拨付经费，没有交给社区执行"
 	}
 	if !c.isOver() {
@@ -140,20 +153,25 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 func (c admissionCase) runHandover(h *resumableRound) {
 	ended := func() bool { return c.run.ended }
 	confirm := func() *round { return c.runRound(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }
+	readStart := func() calendar.Date { return c.matter.Start }
+	moved := changeOf(c.Case, readStart)
+	isOutdated := func() bool { return h.round.stage.Name == admission.Funding.Name && moved() }
+	moot := func() bool { return ended() || isOutdated() }
 	r := h.round
 	if r == nil {
 		r = confirm()
 	} else {
-		r.moot = ended
+		r.moot = moot
 		r = c.finishRound(r, askOptions{})
 	}
-	for r != nil && !ended() && (r.answer == procedure.Missing || r.answer == procedure.Paid) {
+	for r != nil && !ended() && (r.answer == procedure.Missing || r.answer == procedure.Paid || isOutdated()) {
 		if r.answer == procedure.Paid {
 			r = confirm()
 			continue
 		}
 		h.unitName = handoverCommunityName(h)
-		r = c.runRound(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(ended), h.track())
+		moved = changeOf(c.Case, readStart)
+		r = c.runRound(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(moot), h.track())
 	}
 	if c.isOver() || ended() {
 		return

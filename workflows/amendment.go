@@ -133,8 +133,11 @@ func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 // awaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been carried out. On
 // their own lanes it returns at once.
 func (c Case) awaitChanges() {
-	settled := func() bool { return c.runningConsequences == 0 && c.correction.pending == nil }
-	if !settled() && !c.lane.isAmendment {
-		c.waitUntil(nil, "变更", settled)
+	if !c.areChangesSettled() && !c.lane.isAmendment {
+		c.waitUntil(nil, "变更", c.areChangesSettled)
 	}
+}
+
+func (f *caseState) areChangesSettled() bool {
+	return f.runningConsequences == 0 && f.correction.pending == nil
 }

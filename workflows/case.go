@@ -313,7 +313,7 @@ func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *proced
 		f.amended = f.seq + 1
 	}
 	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
-	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
+	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
 		Community: community, Part: a.Part}
 }
 

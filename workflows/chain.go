@@ -42,8 +42,8 @@ func Side(stages ...procedure.Stage) Step {
 
 // Chain runs steps in sequence, each entry as a new round. An answer may return the case to an earlier step, from which it
 // repeats every step (重走) or comes straight back (直达). An answer may be taken back until the next holder acts (撤回). A form that
-// was changed after a return repeats every step, since their answers were given on another form. Chain returns the answer of the
-// last step, or the first answer that stops it.
+// an answer has changed after a return repeats every step, since their answers were given on another form, unless only clerical
+// fields have changed. Chain returns the answer of the last step, or the first answer that stops it.
 func (c Case) Chain(steps ...Step) procedure.Answer {
 	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()
@@ -51,7 +51,8 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 	previous := make([]*round, len(steps)) // the latest round of each step
 	came := make([]int, len(steps))        // the step that led to each; -1 for the beginning
 	came[0] = -1
-	returned := c.corrections // the version of the form at the last return
+	returned := c.rewrites // the version of the form at the last return
+	var left []step        // the section's path at that return
 	for i, straight := 0, -1; i < len(steps) && !c.isOver(); {
 		c.lane.chain = stageNames(steps[:i+1])
 		var again []Option
@@ -84,13 +85,14 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		switch {
 		case last.answer == procedure.Return:
 			next = slices.IndexFunc(steps, func(s Step) bool { return s.hasStage(last.back.returnTo) })
-			straight, returned = -1, c.corrections
+			straight, returned, left = -1, c.rewrites, c.lane.section.copyPath()
 			if last.back.mode == procedure.Straight {
 				straight = i
 			}
-		case straight > next && c.corrections != returned && c.usesNewPath(fmt.Sprint("rerun-corrected-", c.corrections)):
+		case straight > next && c.rewrites != returned && c.usesNewPath(fmt.Sprint("rerun-corrected-", c.corrections)):
 			straight = -1
 		case straight > i:
+			c.lane.section.restoreRounds(left, stageNames(steps[i+1:straight]))
 			next, straight = straight, -1
 		}
 		if next < len(steps) {

@@ -21,21 +21,21 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := consentCase{k, facts, new(int)}
+	c := consentCase{k, &facts, new(int)}
 	workflow.Go(ctx, c.countRollImports)
 	second := new(secondEntry)
 	workflow.Go(ctx, func(ctx workflow.Context) { c.receiveSheets(ctx, second) })
 	c.OnAbort(procedure.Cleanup{Poll: true})
 	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
+	c.OnCorrection(func(k Case, _ procedure.Correction) {
+		k.writeActivity("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
+	})
 
-	if c.askPartyAdvice() == procedure.Object {
-		return c.rejectBeforeVote("社区党组织认为不宜提交表决")
+	var refusal string
+	c.Repeatable(func() { refusal = c.prepareVote() })
+	if refusal != "" {
+		return c.rejectBeforeVote(refusal)
 	}
-	if facts.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
-		return c.rejectBeforeVote("协商不成，不提交表决")
-	}
-
-	c.prepareRoll()
 	c.askOrganiser(consent.Scheme)
 	c.Forbid() // the case is irrevocable from the notice on
 	dates := c.announceVote()
@@ -63,13 +63,41 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		span, basis := facts.ResultDisplay()
 		c.AwaitDisplay("display", "居务公开", span, basis)
 	}
-	if facts.VoteOnly {
+	permit := c.awaitPermit()
+	switch {
+	case facts.VoteOnly:
 		return c.Close(procedure.Completed, "表决"+result.Text)
+	case permit == procedure.Abandon:
+		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
+	}
+	return c.runProject()
+}
+
+// prepareVote runs the steps from the Party's advice to the frozen roll. It returns why there will be no vote, or "".
+func (c consentCase) prepareVote() (refusal string) {
+	if c.askPartyAdvice() == procedure.Object {
+		return "社区党组织认为不宜提交表决"
+	}
+	if c.matter.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
+		return "协商不成，不提交表决"
+	}
+	c.prepareRoll()
+	return ""
+}
+
+// awaitPermit lets the project begin, and returns the answer about its permit. It returns NoAnswer if there is only a vote, or as
+// soon as a correction says so.
+func (c consentCase) awaitPermit() procedure.Answer {
+	if c.matter.VoteOnly { // a pending correction may say otherwise
+		c.awaitChanges()
+	}
+	if c.matter.VoteOnly {
+		return procedure.NoAnswer
 	}
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
 	c.Phase(procedure.Executing, "表决通过，项目可以启动")
-	return c.runProject()
+	return c.askOrganiser(consent.Permit, Until(func() bool { return c.matter.VoteOnly }), withCloseReason(whyReplaced))
 }
 
 // voteSettings returns the settings of the vote. dates are those of its notice.
@@ -87,7 +115,7 @@ func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
 
 type consentCase struct {
 	Case
-	matter consent.Facts
+	matter *consent.Facts
 	rolls  *int // how many versions of the roll have been imported while the case was listening
 }
 
@@ -128,7 +156,7 @@ func requirePollReady(shown *time.Time) Option {
 	})
 }
 
-// pollTerms returns the question, rule and settings with which the case's poll is created.
+// pollTerms returns the question, rule and settings of the case's poll.
 func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter
 	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
@@ -325,12 +353,8 @@ func (c consentCase) holdResidentsMeeting() bool {
 	return passed
 }
 
-// runProject runs the permit, the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then
-// closes the case.
+// runProject runs the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then closes the case.
 func (c consentCase) runProject() (procedure.Outcome, error) {
-	if c.askOrganiser(consent.Permit) == procedure.Abandon {
-		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
-	}
 	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
 		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,

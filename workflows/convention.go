@@ -18,24 +18,9 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	}
 	c := conventionCase{k, &facts}
 
-	if c.Decide(convention.Study) == procedure.Object {
-		return c.Close(procedure.Rejected, "社区党组织研究认为暂不修订")
-	}
-	c.displayNotice(convention.NoticeOpinions, convention.OpinionPeriod, convention.Opinions)
-	for unlawful := true; unlawful; {
-		if c.Decide(convention.Draft) == procedure.Abandon {
-			return c.Close(procedure.Withdrawn, "居民委员会决定不再修订")
-		}
-		c.holdAssembly()
-		if !facts.Adopted() {
-			return c.Close(procedure.Rejected, facts.Body.Name()+"没有通过："+facts.Result())
-		}
-		c.Decide(convention.Report)
-		unlawful = c.Decide(convention.Filing) == convention.Correct
-	}
-	c.Decide(convention.Publication)
-	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display)
-	return c.Close(procedure.Completed, "居民公约已公布")
+	var outcome procedure.Outcome
+	c.Repeatable(func() { outcome = c.revise() })
+	return c.CloseWith(outcome)
 }
 
 type conventionCase struct {
@@ -43,12 +28,34 @@ type conventionCase struct {
 	matter *convention.Facts
 }
 
+// revise runs all steps of the revision, and returns its outcome.
+func (c conventionCase) revise() procedure.Outcome {
+	if c.Decide(convention.Study) == procedure.Object {
+		return procedure.Outcome{State: procedure.Rejected, Result: "社区党组织研究认为暂不修订"}
+	}
+	c.displayNotice(convention.NoticeOpinions, convention.OpinionPeriod, convention.Opinions)
+	for unlawful := true; unlawful; {
+		if c.Decide(convention.Draft) == procedure.Abandon {
+			return procedure.Outcome{State: procedure.Withdrawn, Result: "居民委员会决定不再修订"}
+		}
+		c.holdAssembly()
+		if !c.matter.Adopted() {
+			return procedure.Outcome{State: procedure.Rejected, Result: c.matter.Body.Name() + "没有通过：" + c.matter.Result()}
+		}
+		c.Decide(convention.Report)
+		unlawful = c.Decide(convention.Filing) == convention.Correct
+	}
+	c.Decide(convention.Publication)
+	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display)
+	return procedure.Outcome{State: procedure.Completed, Result: "居民公约已公布"}
+}
+
 // holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.
 func (c conventionCase) holdAssembly() {
-	for again := true; again; again = !c.isOver() && !c.matter.Valid() {
+	for valid := false; !valid && !c.isOver(); {
 		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
-		c.matter.Meeting = convention.Meeting{Body: c.matter.Body} // an earlier one decides nothing
-		c.Decide(convention.Assembly)
+		r := c.runRound(convention.Assembly)
+		valid = r != nil && r.facts != nil && c.matter.Valid() // the numbers of an earlier meeting decide nothing
 	}
 }
 

@@ -9,6 +9,9 @@ import (
 	"gongzhi/procedure"
 )
 
+// whyReplaced is the reason with which a task is closed that a correction has outdated.
+const whyReplaced = "内容已更正，按更正后的内容重新安排"
+
 // correctionState is the state of a case's corrections (更正). It adds nothing to the history until one is made.
 type correctionState struct {
 	pending   *pendingCorrection
@@ -33,6 +36,12 @@ type pendingCorrection struct {
 // corrected values. It runs on the correction's own lane; other lanes continue when it first waits or calls an activity.
 func (c Case) OnCorrection(follow func(k Case, made procedure.Correction)) {
 	c.correction.followers = append(c.correction.followers, follow)
+}
+
+// changeOf returns a condition that is true once read has another result than now, and the followers of the correction have finished.
+func changeOf[T comparable](c Case, read func() T) func() bool {
+	was := read()
+	return func() bool { return c.runningConsequences == 0 && read() != was }
 }
 
 // isHeld reports whether the case waits for a correction that will send it back.
@@ -210,6 +219,9 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 	for _, n := range a.Notices {
 		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
 		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, cmd.ID, n)
+	}
+	if a.Receipt != nil {
+		c.emit(c.ctx, procedure.ReceiptIssued, procedure.SystemEngine, "", *a.Receipt)
 	}
 	for _, row := range a.Entries {
 		c.Enter(row)

@@ -226,7 +226,10 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	case cmd.Amended != nil:
 		amends = c.applyForm(cmd, t.round.stage)
 		t.round.facts = cmd.Amended.Facts
-		t.round.lane.section.lapseAnswers()
+		if !cmd.Amended.Clerical {
+			c.rewrites++
+			t.round.lane.section.lapseAnswers()
+		}
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,

@@ -145,9 +145,9 @@ func TestPause_BothMustLetGo(t *testing.T) {
 var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Workday}
 
 func lapsing(c Case) (procedure.Outcome, error) {
-	lift := c.Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
+	c.Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
 	c.Decide(stageA)
-	lift()
+	c.Stop(c.runningClock("补办时限"))
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }

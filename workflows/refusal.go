@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"slices"
+
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
@@ -17,10 +19,19 @@ func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		return procedure.Outcome{}, err
 	}
 	c.emit(c.ctx, procedure.ReceiptIssued, filing.Initiator, "", procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
+	notifyDepartment := func(c Case) {
+		unit := facts.Department
+		c.Decide(refusal.DepartmentKnows, For(unit), Until(func() bool { return facts.Department != unit }), withCloseReason(whyReplaced))
+	}
+	c.OnCorrection(func(k Case, made procedure.Correction) {
+		if slices.Contains(made.Fields, "department") {
+			notifyDepartment(k)
+		}
+	})
 	c.Together(
 		func(c Case) { c.Decide(refusal.OfficeKnows) },
 		func(c Case) { c.Decide(refusal.SupervisionKnows) },
-		func(c Case) { c.Decide(refusal.DepartmentKnows, For(facts.Department)) },
+		notifyDepartment,
 	)
 	return c.Close(procedure.Completed, "已拒绝，各方已阅")
 }

@@ -15,10 +15,15 @@ func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if c.Chain(One(revision.Hearing), One(revision.Decision)) == procedure.Object {
+	var decision procedure.Answer
+	c.Repeatable(func() {
+		if decision = c.Chain(One(revision.Hearing), One(revision.Decision)); decision != procedure.Object {
+			c.Decide(revision.Publication)
+		}
+	})
+	if decision == procedure.Object {
 		return c.Close(procedure.Rejected, "联席会议不同意调整")
 	}
-	c.Decide(revision.Publication)
 	c.PublishList(form.Title, form.Changes)
 	return c.Close(procedure.Completed, "新版清单已公布")
 }

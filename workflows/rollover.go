@@ -39,7 +39,7 @@ func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
 // resumable rounds still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
 func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
 	idle := func() bool {
-		return c.handlersFinished() && (c.isOver() || !slices.ContainsFunc(resumable, (*resumableRound).isBetweenRounds))
+		return c.handlersFinished() && (c.isOver() || c.areChangesSettled() && !slices.ContainsFunc(resumable, (*resumableRound).isBetweenRounds))
 	}
 	for !c.isOver() {
 		c.markBusy(c.lane)
@@ -63,6 +63,7 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 	next.Resume = new(c.saveCommon())
 	next.Resume.Period = period
 	next.Resume.Open = open
+	next.Resume.Corrections = c.corrections
 	return procedure.Outcome{}, c.continueWith(next)
 }
 
@@ -102,6 +103,7 @@ func (f *caseState) recentReceipts() map[string]procedure.Receipt {
 // restoreCommon restores the state that saveCommon returned, and marks the case as approved and executing.
 func (f *caseState) restoreCommon(r procedure.Resume) {
 	f.seq, f.recorded, f.safe = r.Seq, r.Seq, r.Seq
+	f.corrections = r.Corrections
 	f.executing, f.complaints = r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published
 	f.rounds, f.seen, f.suspended = r.Rounds, r.Seen, r.Suspended

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"math"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 )
 
 // rollover plays a case until its workflow asks for a new run, and returns what the new run starts with.
@@ -65,6 +67,30 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 		require.NotEqual(t, "report-0102", e.Command, "a command is carried out once, whatever the run")
 	}
 	require.Equal(t, "2026.4", payload[procedure.Published](firstOf(second.events[before:], procedure.ListPublished)).Version)
+}
+
+func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.receive()
+	c.at("2026-11-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
+	filing := c.rollover(two(unchanged))
+
+	second := newHarness(t, "2026-11-26 00:00")
+	second.events, second.list, second.n = c.events, c.list, 1000
+	right := two(func(f *admission.Facts) { f.End = date("2027-01-10") })
+	second.order("2026-11-27 10:00", procedure.Command{
+		Action: procedure.ActCorrect, Actor: clerk, Amended: &procedure.Amended{Facts: right.Facts},
+		Correction: &procedure.Correction{
+			CorrectedFields: procedure.CorrectedFields{Fields: []string{"end"}}, Base: math.MaxInt64, FactsBefore: filing.Facts,
+		},
+	}, "")
+	require.Equal(t, procedure.Completed, second.run(filing).State)
+
+	require.Equal(t, "2027-01-11 00:00", when(second.of(procedure.CaseClosed)[0]))
+	corrected := payload[procedure.Published](second.of(procedure.ListPublished)[1]).Changes[0]
+	require.Equal(t, "change", corrected.Op)
+	require.Equal(t, "2027-01-10", corrected.Item.ValidUntil)
 }
 
 // What comes while the old run writes its last lines is on record before the new run counts on from them, and a case that was

@@ -27,6 +27,9 @@ type step struct {
 	round *round    // of a stage
 	clock *clock    // that the step has started
 	ended time.Time // of an effect
+	// repeats holds the stage's previous round and the effects since then, if no other stage came between. While this round is open,
+	// a correction of that answer may make the repetition needless.
+	repeats []step
 }
 
 // Repeatable runs part as a section, to which a correction can go back. part must not close the case, and must set anew every
@@ -62,7 +65,7 @@ func (c Case) isUnwinding() bool { return c.lane.section != nil && c.lane.sectio
 func (c Case) abandonRounds() {
 	var rounds []*round
 	for _, t := range c.openTasksOn(c.lane) {
-		c.dropTask(c.ctx, t, procedure.DropUnneeded, "内容已更正，按更正后的内容重新安排")
+		c.dropTask(c.ctx, t, procedure.DropUnneeded, whyReplaced)
 		if !slices.Contains(rounds, t.round) {
 			rounds = append(rounds, t.round)
 		}
@@ -83,9 +86,20 @@ func (s *section) leave(rework procedure.Rework) {
 		}
 		return slices.ContainsFunc(rework.Notices, func(what string) bool { return t.key == noticeKey(what) })
 	}
-	s.earlier = slices.DeleteFunc(slices.Concat(s.path, s.untouchedSteps()), hasLapsed)
+	s.earlier = slices.DeleteFunc(slices.Concat(s.pathWithRepeatedRounds(), s.untouchedSteps()), hasLapsed)
 	s.path = nil
 	s.unwinding = true
+}
+
+// pathWithRepeatedRounds returns the path, and before each open round the steps that it repeats.
+func (s *section) pathWithRepeatedRounds() (path []step) {
+	for _, t := range s.path {
+		if t.round != nil && t.round.ended.IsZero() {
+			path = append(path, t.repeats...)
+		}
+		path = append(path, t)
+	}
+	return path
 }
 
 // stopUnreachedClocks waits until the new pass of s waits, and stops the clocks of the earlier pass that it has not taken over. It
@@ -108,6 +122,36 @@ func (s *section) untouchedSteps() []step {
 func (s *section) lapseAnswers() {
 	if s != nil {
 		s.earlier = slices.DeleteFunc(s.earlier, func(t step) bool { return t.round != nil })
+	}
+}
+
+// copyPath returns the steps of this pass. s may be nil.
+func (s *section) copyPath() []step {
+	if s == nil {
+		return nil
+	}
+	return slices.Clone(s.path)
+}
+
+// restoreRounds puts the rounds of some stages back on the path, because the case skips them after a return and their answers
+// stand. from is the path at that return. s may be nil if from is.
+func (s *section) restoreRounds(from []step, stages []string) {
+	for _, t := range from {
+		isOnPath := func(o step) bool { return o.round == t.round }
+		if t.round != nil && slices.Contains(stages, t.round.stage.Name) && !slices.ContainsFunc(s.path, isOnPath) {
+			s.path = append(s.path, t)
+		}
+	}
+}
+
+// keepClock moves the clock k from the earlier pass to this one, so that it goes on running. s may be nil.
+func (s *section) keepClock(k *clock) {
+	if s == nil {
+		return
+	}
+	if i := slices.IndexFunc(s.earlier, func(t step) bool { return t.clock == k }); i >= 0 {
+		s.path = append(s.path, s.earlier[i])
+		s.earlier = slices.Delete(s.earlier, i, i+1)
 	}
 }
 
@@ -134,10 +178,20 @@ func (c Case) noteStep(t step) {
 	}
 	if i := slices.IndexFunc(s.path, func(o step) bool { return o.key == t.key }); i >= 0 && t.round != nil {
 		isRepeated := func(o step) bool { return o.clock == nil && (o.lane.ended || c.lane.isSelfOrDescendantOf(o.lane)) }
+		t.repeats = keepIfOneAnswer(slices.DeleteFunc(slices.Clone(s.path[i:]), func(o step) bool { return !isRepeated(o) }))
 		s.path = slices.Concat(s.path[:i], slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
 	}
 	t.lane = c.lane
 	s.path = append(s.path, t)
+}
+
+// keepIfOneAnswer returns steps if the first is an answered round and no other is a round, and otherwise nil.
+func keepIfOneAnswer(steps []step) []step {
+	isRound := func(t step) bool { return t.round != nil }
+	if len(steps) == 0 || !isRound(steps[0]) || steps[0].round.answer == procedure.NoAnswer || slices.ContainsFunc(steps[1:], isRound) {
+		return nil
+	}
+	return steps
 }
 
 // isCatchingUp reports whether the lane is taking over steps of an earlier pass. Its time is then that of the last such step.

@@ -22,6 +22,7 @@ type caseState struct {
 	applyFacts  func(json.RawMessage) (Facts, error) // applies the facts of a corrected application
 	encodeFacts func() json.RawMessage               // returns the facts as the workflow has them now
 	corrections int                                  // how often the application was corrected
+	rewrites    int                                  // how many answers have changed more of it than clerical fields
 	// entrusted returns the person who does a stage for its post, or nil. It is nil where a procedure has no agents.
 	entrusted func(procedure.Stage) *procedure.Holder
 	// migrate carries out ActMigrate. It is nil where a procedure is not defined as data.

@@ -36,11 +36,10 @@ func (c Case) Watch(k *clock, late func(Case)) {
 	})
 }
 
-// Lapse starts a clock and returns at once. After span the case ends as lapsed with the text result, unless lift is called first.
-func (c Case) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) (lift func()) {
+// Lapse starts a clock named title and returns at once. Unless it is stopped within span, the case ends as lapsed with the text result.
+func (c Case) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) {
 	k := c.Start(title, title, span, basis)
 	c.Watch(k, func(Case) {
 		c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemClock, "")
 	})
-	return func() { c.Stop(k) }
 }

@@ -171,6 +171,7 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 	renewed, title, err := intake.File(ctx, c.form, who, m.actTime())
 	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
 	c.form, c.amended.Part = m.proc.Unfocus(t.Stage, t.Set, stored, c.form)
+	c.amended.Clerical = intake.Corrections.AreClerical(procedure.NewPatch(stored, c.form).Members())
 	if stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom
 	}

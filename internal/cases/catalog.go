@@ -181,3 +181,26 @@ func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, e
 	}
 	return procedure.FilingOf(events)
 }
+
+// FiledAsCorrected is Filed with the changes that corrections have made to the facts. It has no changes that answers have made.
+func (s *Service) FiledAsCorrected(ctx context.Context, number string) (procedure.Filing, error) {
+	events, err := s.Reader.Events(ctx, number, 0, 0)
+	if err != nil {
+		return procedure.Filing{}, err
+	}
+	filing, err := procedure.FilingOf(events)
+	if err != nil {
+		return filing, err
+	}
+	for _, e := range events {
+		if e.Type != procedure.CaseCorrected {
+			continue
+		}
+		made, err := s.Reader.Command(ctx, e.Command)
+		if err != nil {
+			return filing, err
+		}
+		filing.Facts = procedure.NewPatch(made.Correction.FactsBefore, made.Amended.Facts).Overwrite(filing.Facts)
+	}
+	return filing, nil
+}

@@ -274,7 +274,8 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	if is.KeptFrom != was.KeptFrom {
 		a.amended.KeptFrom = is.KeptFrom
 	}
-	return procedure.NewPatch(was.Facts, is.Facts).Members(), nil
+	a.Receipt, err = a.draftNewReceipt(was.Facts, is.Facts)
+	return procedure.NewPatch(was.Facts, is.Facts).Members(), err
 }
 
 // traceDefinition adds what a procedure that is defined as data derives from the two variants, and returns the consequence.

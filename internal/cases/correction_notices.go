@@ -28,7 +28,7 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 			return e, err
 		}
 	}
-	if n.What == "" || n.Corrects != "" || !e.Actor.IsSystem() {
+	if n.What == "" && n.Version == "" || n.Corrects != "" || !e.Actor.IsSystem() {
 		return e, nil
 	}
 	was, err := a.writeNotice(ctx, a.was, n, later)
@@ -74,4 +74,21 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Pos
 		written.facts, err = json.Marshal(added.Facts)
 	}
 	return written, err
+}
+
+// draftNewReceipt returns the receipt to issue when the facts change from was to is, or nil if the case has none or its text stays.
+func (a *assessment) draftNewReceipt(was, is json.RawMessage) (*procedure.Issued, error) {
+	draft := a.intake.DraftReceipt
+	if draft == nil {
+		return nil, nil
+	}
+	wrong, err := draft(was)
+	if err != nil {
+		return nil, err
+	}
+	right, err := draft(is)
+	if err != nil || right == wrong {
+		return nil, err
+	}
+	return &procedure.Issued{Receipt: a.Case.Number, Text: right}, nil
 }

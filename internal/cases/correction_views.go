@@ -210,6 +210,9 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 	for _, letter := range impact.Letters {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "《"+letter.Title+"》")
 	}
+	if impact.Receipt != nil {
+		preview.Reissued = append(preview.Reissued, "回执")
+	}
 	if impact.Rework != nil {
 		for _, n := range impact.displays {
 			preview.Reissued = record.AppendOnce(preview.Reissued, "重新公示《"+n+"》")

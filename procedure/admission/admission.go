@@ -79,7 +79,7 @@ var (
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
 	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
-		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All,
+		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: assessedFields,
 		Clock: DecisionClock, Within: workdaySpan(DecisionPeriod), RemindDays: 5, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "建议准入", Effect: procedure.Forward, Then: []string{"decision"}},
@@ -122,7 +122,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Report, Label: "报送本期进展", Effect: procedure.Forward, Opinion: true}}}
 	Inquiry = procedure.Stage{Name: "inquiry", Title: "核查加码", Segment: "执行", Does: "核查社区反映的加码要求", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，撤销准入", Tag: "D"}, Seat: office, EscalateTo: supervisor,
-		Undated: "核查没有法定期限；督查可见",
+		Undated: "核查没有法定期限；督查可见", Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
 			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", After: "办件结束，这项工作移出清单", Effect: procedure.Stop, Opinion: true, Danger: true},

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 
@@ -13,6 +14,8 @@ type State struct {
 	procedure.History
 	// applied is the scope as the applicant has filed or last corrected it. A form and its facts name these fields alike.
 	applied json.RawMessage
+	// appliedAt is the event of that filing or answer.
+	appliedAt int64
 	// decisions are the answers of the joint meeting in its last round. Of one that was taken back and given again, only the last is here.
 	decisions []procedure.TaskAnswer
 	// rejection is the opinion with which the joint meeting has last objected.
@@ -27,18 +30,42 @@ func Fold(events []procedure.Event) (s State, err error) {
 
 // applyEvent updates s with one event: it records the scope of a filing or correction, or an answer of the joint meeting.
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
+	if m.Type == procedure.CaseCorrected {
+		return s.applyCorrection(m.Event)
+	}
 	switch p := payload.(type) {
 	case procedure.Started:
-		s.applied = p.Filing.Facts
+		s.applied, s.appliedAt = p.Filing.Facts, m.Seq
+		if len(m.Fields) > 0 { // see procedure.WithFiledForm
+			s.applied = m.Fields
+		}
 	case procedure.Answered:
 		if p.Stage == Correction.Name && p.Amends != nil {
-			s.applied = m.Fields
+			s.applied, s.appliedAt = m.Fields, m.Seq
 		}
 		if p.Stage == Decision.Name {
 			s.applyDecision(procedure.TaskAnswer{Moment: m, Answered: p})
 		}
 	}
 	return nil
+}
+
+// applyCorrection copies the corrected fields into the applied scope, unless they were entered later, by the joint meeting.
+func (s *State) applyCorrection(e procedure.Event) error {
+	var made procedure.Corrected
+	if err := json.Unmarshal(e.Data, &made); err != nil || made.Since > s.appliedAt {
+		return err
+	}
+	var applied, corrected map[string]json.RawMessage
+	err := errors.Join(json.Unmarshal(s.applied, &applied), json.Unmarshal(e.Fields, &corrected))
+	if err != nil {
+		return err
+	}
+	for _, field := range made.Fields {
+		applied[field] = corrected[field]
+	}
+	s.applied, err = json.Marshal(applied)
+	return err
 }
 
 // applyDecision records an answer of the joint meeting. It replaces an earlier answer to the same task, and all of earlier rounds.

@@ -71,7 +71,7 @@ var (
 		}}
 	CommitteeAdvice = procedure.Stage{Name: "committee-advice", Title: "居委会意见", Segment: "提议", Does: "对提议提出意见", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  committee, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street, Silence: procedure.Noted,
+		Seat:  committee, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street, Silence: procedure.Noted, Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有不同意见", Effect: procedure.Forward, Then: []string{"roll"}},
 			{Answer: procedure.Object, Label: "有不同意见，供社区党组织和业主参考", Effect: procedure.Forward, Opinion: true, Then: []string{"roll"}},
@@ -89,14 +89,14 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "清册已导入，开始公示", Requires: procedure.OnRoll, Effect: procedure.Forward, Then: []string{"roll-objections"}}}}
 	RollObjections = procedure.Stage{Name: "roll-objections", Title: "复核异议", Next: "冻结清册", Segment: "清册", Does: "答复清册异议并冻结清册", Binding: true,
 		Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复", Tag: "T"},
-		Seat:  organiser, EscalateTo: street, Undated: "公示期满即可办理；异议未全部答复不能冻结",
+		Seat:  organiser, EscalateTo: street, Undated: "公示期满即可办理；异议未全部答复不能冻结", AwaitsCorrection: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "异议已答复，冻结清册", Requires: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
 			{Answer: Renew, Label: "清册有更正，重新公示", Requires: procedure.OnRoll, Said: "重新公示", Effect: procedure.Forward, Opinion: true, Then: []string{"roll-objections"}},
 		}}
 	Scheme = procedure.Stage{Name: "scheme", Title: "方案", Next: "预览并发布表决公告", Segment: "公告", Does: "提交改造方案、预算和费用分摊", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决", Tag: "D"},
-		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限",
+		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限", AwaitsCorrection: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true}}}
 	SecondEntry = procedure.Stage{Name: procedure.SecondEntryStage, Title: "录第二遍", Segment: "表决", Does: "把只录了一遍的表决票再录一遍", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
@@ -127,7 +127,7 @@ var (
 		}}
 	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认", Tag: "D"},
-		Seat:  street, Undated: "条件具备之前项目不得启动", Lengthy: true,
+		Seat:  street, Undated: "条件具备之前项目不得启动", Lengthy: true, Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "条件已具备，可以启动", Effect: procedure.Forward, Opinion: true, Then: []string{"permit"}},
 			{Answer: procedure.Object, Label: "条件不具备，终止", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -135,6 +135,7 @@ var (
 	Meeting = procedure.Stage{Name: "meeting", Title: "居民会议决定", Segment: "结果", Does: "召集居民会议或者居民代表会议，登记决定", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定", Tag: "T"},
 		Seat:  committee, EscalateTo: street, Undated: "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限", Lengthy: true,
+		Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},

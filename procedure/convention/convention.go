@@ -80,6 +80,7 @@ var (
 	Filing = procedure.Stage{Name: "filing", Title: "街道备案", Segment: "备案", Does: "审查公约是否合法并备案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为本平台设定的 10 个工作日", Tag: "D"},
 		Seat:  street, Within: &procedure.Span{Figure: FilingPeriod, Unit: calendar.Workday}, RemindDays: 3, EscalateTo: district,
+		Reviews: []string{"title", "text", "body", "held", "eligible", "present", "yes"},
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "予以备案，可以公布", Said: "已备案", Effect: procedure.Forward, Then: []string{"publication"}},
 			{Answer: Correct, Label: "有违法内容，责令改正", Said: "责令改正", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"draft"}},

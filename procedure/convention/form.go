@@ -50,6 +50,9 @@ type Facts struct {
 	Community string `json:"community"`
 	Host      string `json:"host"` // the committee as its notices are signed
 	Meeting
+	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether the path changes.
+	Quorate bool `json:"quorate,omitempty"`
+	Carried bool `json:"carried,omitempty"`
 }
 
 // Parse decodes a form from JSON, and refuses unknown fields.

@@ -16,7 +16,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose,
+		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose, Corrections: corrections(), DraftNotice: draftNotice,
 	}
 }
 
@@ -73,6 +73,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	filing, err := Procedure().File(who, Facts{Title: form.Title, Community: who.Actor.Unit, Host: names[0] + "居民委员会", Meeting: form.Meeting})
+	facts := Facts{Title: form.Title, Community: who.Actor.Unit, Host: names[0] + "居民委员会", Meeting: form.Meeting,
+		Quorate: form.Valid(), Carried: form.Adopted()}
+	filing, err := Procedure().File(who, facts)
 	return filing, form.Title, err
 }

@@ -16,7 +16,10 @@ type intake struct{ procedure.Reads }
 // Intake returns the functions that validate and file refusals.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File)}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
+		Corrections: corrections(), DraftReceipt: draftReceipt,
+	}
 }
 
 // Check validates a refusal against the district's lists, returns the matching items, and proposes the date and the reason.

@@ -15,7 +15,10 @@ type intake struct{ procedure.Reads }
 // Intake returns the functions that validate, file and preview revisions of the district's list.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
-	return procedure.Intake{Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes}
+	return procedure.Intake{
+		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes,
+		Corrections: corrections(), DraftNotice: draftNotice,
+	}
 }
 
 // Check validates a revision against the current list, and proposes keywords for each added or changed item.

@@ -42,7 +42,7 @@ var (
 			{Answer: procedure.Object, Label: "不同意调整", After: "办件结束，清单不变", Effect: procedure.Stop, Opinion: true, Danger: true},
 			{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true},
 		}}
-	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单",
+	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单", AwaitsCorrection: true,
 		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布", Tag: "D"}, Seat: office, EscalateTo: government,
 		Within: &procedure.Span{Figure: "publication", Unit: calendar.Workday}, RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布新版清单", Effect: procedure.Forward}}}

@@ -126,7 +126,7 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	case procedure.ClockStarted, procedure.ClockResumed:
 		delete(a.pausedBy, p.Clock)
 	case procedure.TaskAnswered:
-		a.corrected = a.corrected || p.Amends != nil
+		a.corrected = a.corrected || p.Amends != nil && !p.Amends.Clerical
 		if s := a.seats[p.Task]; s.round.stage == "decision" && s.added == "" {
 			a.decidedAt = e.At
 		}

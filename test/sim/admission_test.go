@@ -15,7 +15,7 @@ import (
 func TestAdmissionSeeds(t *testing.T) {
 	t.Parallel()
 	reached := Coverage{}
-	for _, seed := range []uint64{2, 7, 8} {
+	for _, seed := range []uint64{1, 2, 7, 8} {
 		r, err := onSQLite(t.Context(), seed, admissionModel())
 		requireSound(t, r, err)
 		for key, n := range r.Coverage {

@@ -31,12 +31,13 @@ func Receipt() document.Kind {
 	})
 }
 
+// listReceipts returns the receipt in force: one that a correction has issued replaces the earlier ones.
 func listReceipts(_ context.Context, c document.Case) (all []document.Document[receipt], _ error) {
 	for _, e := range c.Events {
 		if e.Type != procedure.ReceiptIssued {
 			continue
 		}
-		all = append(all, document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {
+		all = append(all[:0], document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {
 			var issued procedure.Issued
 			var form struct{ Remark string }
 			err := json.Unmarshal(e.Data, &issued)

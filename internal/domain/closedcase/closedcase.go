@@ -198,6 +198,9 @@ func (w *writer) makeCorrection(proposal int64) {
 		n.Notice, n.From = procedure.NoticeID(w.cmd.Case, w.nextSeq()), w.now
 		w.emit(procedure.NoticePosted, procedure.SystemEngine, n)
 	}
+	if a.Receipt != nil {
+		w.emit(procedure.ReceiptIssued, procedure.SystemEngine, *a.Receipt)
+	}
 	for _, row := range a.Entries {
 		w.emit(procedure.RegisterEntered, procedure.SystemEngine, row)
 	}

@@ -53,7 +53,7 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 	if schedule == nil {
 		return s, nil, nil
 	}
-	f, err := h.Cases.Filed(ctx, number)
+	f, err := h.Cases.FiledAsCorrected(ctx, number)
 	if err != nil || len(f.Facts) == 0 {
 		return s, nil, err
 	}

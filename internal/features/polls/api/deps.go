@@ -89,6 +89,7 @@ type Reader interface {
 	Case(ctx context.Context, s record.Scope, number string) (record.Case, error)
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 

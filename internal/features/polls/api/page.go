@@ -8,6 +8,7 @@ import (
 	"html/template"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/htmlpage"
@@ -44,6 +46,8 @@ type noticePage struct {
 	Shown string // last day on which the roll is on display; empty: it is not
 	Check *receiptCheck
 	Rows  []countRow
+	// Corrections are the case's correction notices, oldest first.
+	Corrections []record.Notice
 }
 
 // receiptCheck is the result of looking up a receipt: its proof, or in Why the reason that there is none.
@@ -123,6 +127,11 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 			page.Shown = shown.Deadline.Day.Long()
 		}
 	}
+	notices, err := h.Reader.CaseNotices(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page.Corrections = slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}

@@ -30,7 +30,7 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 	if hooks.Paper == nil || len(tasks) == 0 {
 		return nil, nil
 	}
-	f, err := h.Cases.Filed(ctx, p.Number)
+	f, err := h.Cases.FiledAsCorrected(ctx, p.Number)
 	if err != nil || len(f.Facts) == 0 {
 		return nil, err
 	}

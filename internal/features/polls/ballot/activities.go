@@ -122,6 +122,11 @@ func (c *Activities) PreparePoll(ctx context.Context, t Terms) error {
 	return c.Store.PreparePoll(ctx, t)
 }
 
+// CorrectPoll gives a poll the terms of its corrected case.
+func (c *Activities) CorrectPoll(ctx context.Context, t Terms) error {
+	return c.Store.CorrectPoll(ctx, t)
+}
+
 // FreezeRoll makes the newest version of the roll final, and stores its voters and the digests of their voting codes. A refusal
 // is returned in Why.
 func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {

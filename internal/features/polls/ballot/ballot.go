@@ -43,7 +43,7 @@ func (PollState) Values() []PollState { return States() }
 // States lists the states of a vote in their order.
 func States() []PollState { return []PollState{Preparing, Open, Closed, Counted, Final, Void} }
 
-// Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable, but see WithholdAreas.
+// Terms are the settings of a vote, chosen at the start and printed on the notice. See Poll.WithCorrected for what can change.
 type Terms struct {
 	Number    string            `json:"number"`         // the case's number; a case has one poll
 	District  string            `json:"district"`       // the district's unit code
@@ -77,6 +77,8 @@ type Terms struct {
 	CoolOff int `json:"cool_off,omitempty"`
 	// Meeting means that the question concerns all residents, whose meeting decides after the vote has passed.
 	Meeting bool `json:"meeting,omitempty"`
+	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It cannot be frozen.
+	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"this version of the roll was counted by other options, and must be imported again"`
 }
 
 // Poll is one vote.
@@ -109,6 +111,23 @@ type Poll struct {
 	Anonymous bool `json:"anonymous,omitempty"`
 	// Exposure is that of the newest roll; nil if there is none, or if an earlier release stored it.
 	Exposure *Exposure `json:"-"`
+}
+
+// WithCorrected returns the terms that the poll has after a correction to t. A frozen roll keeps its options, and once the vote is
+// announced only its names change, so that no ballot gets another meaning.
+func (p Poll) WithCorrected(t Terms) Terms {
+	if p.State != Preparing || p.Opens != nil {
+		p.Title, p.Estate = t.Title, t.Estate
+		return p.Terms
+	}
+	t.OutdatedRoll = p.OutdatedRoll
+	if p.Frozen {
+		t.Options = p.Options
+	}
+	if t.Options != p.Options {
+		t.OutdatedRoll = p.Roll
+	}
+	return t
 }
 
 // Canvasser is a person whom the organiser has named to go from door to door.

@@ -15,10 +15,10 @@ const CodeShown = "poll.shown"
 func CheckPrecondition(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:
-		_, err := newestRoll(ctx, r, number)
+		_, err := loadUsableRoll(ctx, r, number)
 		return err
 	case procedure.OnShownRoll:
-		v, err := newestRoll(ctx, r, number)
+		v, err := loadUsableRoll(ctx, r, number)
 		if err != nil {
 			return err
 		}
@@ -58,6 +58,19 @@ func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 		return RollVersion{}, refuse(procedure.Conflict, CodeRoll, "清册还没有导入")
 	}
 	return versions[0], nil
+}
+
+// loadUsableRoll is newestRoll, but also refuses a roll that was counted by options which have been corrected since.
+func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
+	v, err := newestRoll(ctx, r, number)
+	if err != nil {
+		return v, err
+	}
+	p, err := r.Poll(ctx, number)
+	if err == nil && v.Version <= p.OutdatedRoll {
+		err = refuse(procedure.Conflict, CodeRoll, "怎样计票已经更正，清册第 %d 版是按原来的办法算的，请重新导入", v.Version)
+	}
+	return v, err
 }
 
 // checkCertified refuses unless the result of an official platform has been entered and confirmed by a second person.

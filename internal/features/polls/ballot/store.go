@@ -17,6 +17,8 @@ type Store interface {
 
 	// PreparePoll creates the poll of a case. It is idempotent for the same terms and refuses different ones.
 	PreparePoll(ctx context.Context, t Terms) error
+	// CorrectPoll replaces the terms of a poll, as far as Poll.WithCorrected allows. It is idempotent.
+	CorrectPoll(ctx context.Context, t Terms) error
 	// FreezeRoll stores the voters of a version and their codes, both in any order; it writes the codes while waiting
 	// for the first voter. For a frozen roll it does nothing and consumes neither sequence. It refuses a version that
 	// is not the newest, an empty roll, and a roll with unanswered objections.

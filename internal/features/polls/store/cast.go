@@ -176,7 +176,11 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	case c.Channel != ballot.Web:
 		return db.Conflict(ballot.CodeVoted, "第 %s 号已在网上表决；以纸质票更正须附签字清单", v.No)
 	}
-	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投", v.No, counts.Label())
+	remedy := ""
+	if counts != ballot.Web {
+		remedy = "。" + remedyOfMiscount
+	}
+	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投"+remedy, v.No, counts.Label())
 }
 
 // checkProxy refuses a proxy who is the voter, has an unknown voter number, or would represent over Terms.Proxies voters (domain: 潍坊, 3).
@@ -333,3 +337,6 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		return p.saveSums(script)
 	})
 }
+
+// remedyOfMiscount says what to do about a paper ballot that two people have entered wrongly. The ledger never replaces one.
+const remedyOfMiscount = "计入的与原票不符的，请告诉监票人写进监票意见，或者在询异期内登记为对结果的异议"

@@ -60,7 +60,8 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
 				return nil
 			case old.Second != "":
-				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改", number)
+				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。两人都录错了的，"+
+					"请运行监控在结果确定以前终止办件，重新发起以后再录", number)
 			case c.By == old.By:
 				what = "改正认证结果"
 			case !same:

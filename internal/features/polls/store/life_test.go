@@ -11,11 +11,55 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
 const poll = "XW-YZ-2026-001"
+
+func testPollCorrection(t *testing.T, b bundle) {
+	ctx := t.Context()
+	right := terms(poll)
+	correct := func() ballot.Poll {
+		require.NoError(t, b.CorrectPoll(ctx, right))
+		p, err := b.Poll(ctx, poll)
+		require.NoError(t, err)
+		return p
+	}
+	lines, voters, total := estate(poll, 10)
+	importRoll := func() int {
+		v, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
+		require.NoError(t, err)
+		return v.Version
+	}
+	checkRoll := func() error { return ballot.CheckPrecondition(ctx, b, poll, procedure.OnRoll, opens) }
+	require.NoError(t, b.PreparePoll(ctx, right))
+	require.Equal(t, 1, importRoll())
+
+	right.Question = "是否同意改造？"
+	require.Equal(t, right, correct().Terms)
+	require.NoError(t, checkRoll())
+
+	right.Options.ExcludeParking = !right.Options.ExcludeParking
+	correct()
+	correct()
+	storetest.Refused(t, checkRoll(), ballot.CodeRoll)
+	require.Equal(t, 2, importRoll(), "the same lines are a new version")
+	require.Equal(t, 2, importRoll())
+	require.NoError(t, checkRoll())
+
+	require.NoError(t, freeze(t, b, poll, 2, voters))
+	frozen := right.Options
+	right.Options.ExcludeParking = !right.Options.ExcludeParking
+	require.Equal(t, frozen, correct().Options)
+
+	require.NoError(t, b.AnnouncePoll(ctx, poll, opens, closes))
+	want := correct().Terms
+	right.Title, right.Question, right.Hidden = "屋面改造", "是否反对改造？", !right.Hidden
+	want.Title = right.Title
+	require.Equal(t, want, correct().Terms)
+}
 
 func testPollLife(t *testing.T, b bundle) {
 	ctx := t.Context()

@@ -41,7 +41,7 @@ type pollRow struct {
 	Held      bool
 	Gaps      int
 	Anonymous bool
-	// WithholdAreas is set where that was decided after filing. Terms stay as filed, so PreparePoll can be repeated.
+	// WithholdAreas is set where that was decided on the board. It is apart from Terms, which follow the case's form.
 	WithholdAreas bool
 	Exposure      string
 	Entering      bool
@@ -115,6 +115,27 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 			return db.Conflict(ballot.CodeTerms, "表决 %s 的设定已经公布，不能更改", t.Number)
 		}
 		return nil
+	})
+}
+
+// CorrectPoll replaces the terms of a poll, as far as ballot.Poll.WithCorrected allows. A result that was entered for another
+// platform or unit of counting is dropped, unless it has been counted. It is idempotent.
+func (w *Writer) CorrectPoll(ctx context.Context, t ballot.Terms) error {
+	if err := db.CheckText(t.Title, t.Question, t.Estate); err != nil {
+		return err
+	}
+	return w.changePoll(ctx, t.Number, func(_ *gorm.DB, row *pollRow) error {
+		p, err := row.poll()
+		if err != nil {
+			return err
+		}
+		right := p.WithCorrected(t)
+		if right.Platform != p.Platform || right.Options != p.Options {
+			row.Certified = ""
+			row.WithholdAreas = row.WithholdAreas && ballot.Poll{Terms: right, State: p.State}.CheckWithhold() == nil
+		}
+		row.Terms, err = db.Encode(right)
+		return err
 	})
 }
 

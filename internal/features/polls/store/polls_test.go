@@ -28,6 +28,7 @@ func TestBothDatabasesKeepTheSame(t *testing.T) {
 
 // suite is what votes must do on every database.
 var suite = map[string]func(*testing.T, bundle){
+	"Correction":      testPollCorrection,
 	"Life":            testPollLife,
 	"Lists":           testPollLists,
 	"Roll":            testPollRoll,

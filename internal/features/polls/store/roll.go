@@ -59,8 +59,8 @@ func errRollFrozen(number string) error {
 	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
 }
 
-// AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same fingerprint. It refuses an
-// empty roll, any roll after the freeze, and a v.Version that is neither 0 nor the next number.
+// AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same fingerprint and is not
+// outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is neither 0 nor the next number.
 func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
 	if len(lines) == 0 || v.Fingerprint == "" {
 		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
@@ -74,7 +74,11 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 		if err != nil {
 			return err
 		}
-		if p.Roll > 0 && newest.Fingerprint == v.Fingerprint {
+		terms, err := p.terms()
+		if err != nil {
+			return err
+		}
+		if p.Roll > terms.OutdatedRoll && newest.Fingerprint == v.Fingerprint {
 			v, err = newest.version()
 			return err
 		}

@@ -118,7 +118,7 @@ func (w *Writer) SetAside(
 			return err
 		}
 		if doc.State == ballot.SheetCounted {
-			return db.Conflict(ballot.CodeVoted, "第 %s 号的票两遍一致，已经计票，不能再改为不计入", voter)
+			return db.Conflict(ballot.CodeVoted, "第 %s 号的票两遍一致，已经计票，不能再改为不计入。"+remedyOfMiscount, voter)
 		}
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {

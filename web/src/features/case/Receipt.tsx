@@ -1,10 +1,10 @@
 import { useEvents } from "../../components/useCase";
 import { longMoment } from "../../lib/dates";
 
-/** The receipt of a refusal (拒绝回执), as issued and recorded. */
+/** The receipt of a refusal (拒绝回执) that is in force: a correction issues it again. */
 export function Receipt({ number }: { number: string }) {
   const events = useEvents(number).data ?? [];
-  const issued = events.filter((e) => e.type === "receipt.issued");
+  const issued = events.filter((e) => e.type === "receipt.issued").slice(-1);
   if (issued.length === 0) {
     return null;
   }

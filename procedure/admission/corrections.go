@@ -1,0 +1,37 @@
+package admission
+
+import "gongzhi/procedure"
+
+// ListedFields are the fields of the form that the district's list shows, apart from the communities.
+var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
+
+// assessedFields are the fields that the departments of the joint review weigh.
+var assessedFields = []string{"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen",
+	"payer", "training", "systems", "demands", "impact", "exit", "new_facts"}
+
+// corrections returns what follows when a value of an application is corrected. All up to the funding is one section. Later, the
+// list, the open tasks and the waits follow the corrected values without going back.
+func corrections() procedure.CorrectionRules {
+	return procedure.CorrectionRules{
+		Clerical: []string{"contact"},
+		Sections: [][]string{{FormalReview.Name, Correction.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
+			Decision.Name, Publication.Name, Funding.Name}},
+		Consequences: []procedure.Consequence{{ // the meeting decides only after every community has been heard
+			Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(CommunityHearing.Name)},
+			Rework:  &procedure.Rework{Stages: []string{Decision.Name, Publication.Name}},
+		}},
+		Finals: []procedure.Final{
+			{
+				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OncePassed(Funding.Name)},
+				Why:     "经费已经拨给这些社区", Basis: procedure.Basis{Text: "本平台设定：拨付以后不再改变涉及的社区", Tag: "D"},
+				Instead: "漏了社区的，请为它们另行申请准入；多了社区而且还在执行的，请撤销这件事，按正确的社区重新申请",
+			},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
+				Why:     "是不是再次申请，发起时已经记在原来的办件上", Basis: procedure.Basis{Text: "本平台设定：再次申请的次数在发起时核对", Tag: "D"},
+				Instead: "请撤销后重新申请；自己撤销的这一次不计入次数",
+			},
+		},
+		Instead: "请撤销这件事，按正确的内容重新申请",
+	}
+}

@@ -1,0 +1,43 @@
+package convention
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// corrections returns what follows when a value of a convention's revision is corrected. The whole revision is one section.
+func corrections() procedure.CorrectionRules {
+	return procedure.CorrectionRules{
+		Sections: [][]string{procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })},
+		Consequences: []procedure.Consequence{
+			{ // other people are invited, and get the full period of notice
+				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: isMeetingCalled},
+				Rework:  &procedure.Rework{Notices: []string{NoticeMeeting}},
+			},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"quorate", "carried"}, Once: procedure.OncePassed(Assembly.Name)},
+				Rework:  &procedure.Rework{},
+			},
+			{
+				Trigger:   procedure.Trigger{Fields: []string{"text"}, Once: procedure.OncePassed(Assembly.Name)},
+				Confirmer: street, Why: "会议已经表决过公约，须核对更正后的就是表决的文本",
+			},
+		},
+	}
+}
+
+// isMeetingCalled reports whether the notice of a meeting is out whose result has not been entered.
+func isMeetingCalled(p procedure.Progress) bool {
+	held, _ := p.LastAnswer(Assembly.Name)
+	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeMeeting && n.Seq > held.Seq })
+}
+
+// draftNotice returns the published notice n as it would read with these facts.
+func draftNotice(facts []byte, n procedure.Posted) (procedure.Posted, error) {
+	var f Facts
+	err := json.Unmarshal(facts, &f)
+	_, drafted := f.DisplayNotice(n.What)
+	return drafted, err
+}

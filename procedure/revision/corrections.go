@@ -1,0 +1,26 @@
+package revision
+
+import (
+	"encoding/json"
+
+	"gongzhi/procedure"
+)
+
+// corrections returns what follows when a value of a revision is corrected. All up to the publication is one section.
+func corrections() procedure.CorrectionRules {
+	return procedure.CorrectionRules{
+		Sections: [][]string{{Hearing.Name, Decision.Name, Publication.Name}},
+		Finals: []procedure.Final{{
+			Trigger: procedure.Trigger{Fields: []string{"changes"}, Once: procedure.OncePassed(Publication.Name)},
+			Why:     "新版清单已经公布", Basis: procedure.Basis{Text: "本平台设定：公布过的清单只能由下一版改正", Tag: "D"},
+			Instead: "请在「清单」页点「修改清单」，改正以后公布新版",
+		}},
+	}
+}
+
+// draftNotice returns the part of the new list's notice that quotes the facts: the title of the revision.
+func draftNotice(facts []byte, _ procedure.Posted) (procedure.Posted, error) {
+	var f Form
+	err := json.Unmarshal(facts, &f)
+	return procedure.Posted{Text: f.Title}, err
+}

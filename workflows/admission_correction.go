@@ -1,0 +1,73 @@
+package workflows
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
+// amount follow by themselves, once it has returned: see changeOf.
+func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
+	side := c.onLane(k)
+	side.followUrgency()
+	if c.isUnwinding() { // the case goes back, and publishes the work anew
+		return
+	}
+	changes := func(fields ...string) bool {
+		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
+	}
+	if c.run.listed && changes(admission.ListedFields...) {
+		side.correctListedItem()
+	}
+	if c.run.listed && (changes(admission.ListedFields...) || changes("fen")) {
+		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
+	}
+	if changes("start") {
+		c.explainReplacement(admission.Funding)
+	}
+	if p := c.run.period; p != nil && c.hasMoved(*p) {
+		c.explainReplacement(admission.Progress)
+	}
+	if c.run.reporting && changes("end") {
+		side.Settle(c.executionWait())
+		side.Expect(c.executionWait())
+	}
+	if c.approved && c.state != procedure.Executing && changes("end") {
+		c.watchLastDay()
+	}
+}
+
+// explainReplacement gives the open tasks of a stage the correction as the reason for closing them.
+func (c admissionCase) explainReplacement(stage procedure.Stage) {
+	for _, t := range c.liveTasks() {
+		if t.round.stage.Name == stage.Name {
+			t.round.overtaken = whyReplaced
+		}
+	}
+}
+
+// correctListedItem publishes a version of the district's list in which the matter's item is as the form says now.
+func (c admissionCase) correctListedItem() {
+	right := c.matter.Item(c.filing.Case)
+	var changes []procedure.ListChange
+	for _, item := range (cleaner{c.Case}).ListedItems() {
+		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
+		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
+	}
+	c.PublishList("更正："+c.matter.Title, changes)
+}
+
+// undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard
+// and decided again. In the first pass it does nothing.
+func (c admissionCase) undoAdmission() {
+	c.approved = false
+	c.run.lastDayWatch++
+	if c.run.listed {
+		c.run.listed = false
+		c.stopCatchingUp()
+		c.cleanUp(removeFromList, "更正以后重新办理，暂时移出")
+	}
+}

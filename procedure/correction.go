@@ -40,6 +40,8 @@ type CorrectedFields struct {
 	Titles []string `json:"titles"` // of the fields that the user has corrected
 	// Since is the event that entered the first wrong value. The forms from that event on are restated: see Restate.
 	Since int64 `json:"since"`
+	// Ballot is the number of the ballot whose count sheets are entered again. Such a correction changes no field.
+	Ballot int `json:"ballot,omitempty"`
 }
 
 // Confirmer is a post that must confirm a correction.
@@ -205,6 +207,9 @@ func describeCorrection(e Event, p Corrected) string {
 	text := fmt.Sprintf("%s更正%s（第 %d 版）。", actorPrefix(e), quoteTitles(p.Titles), p.Amends.Version)
 	if p.Proposal != 0 {
 		text = fmt.Sprintf("%s的更正经确认生效（第 %d 版）。", quoteTitles(p.Titles), p.Amends.Version)
+	}
+	if p.Ballot != 0 {
+		return quoteTitles(p.Titles) + "退回更正，由两人重新录入，监票人确认。"
 	}
 	if p.GoesBack {
 		text += "受影响的环节重新办理。"

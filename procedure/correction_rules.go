@@ -56,6 +56,9 @@ type Progress struct {
 	History
 	Form  json.RawMessage // in force, before the correction
 	Today calendar.Date
+	// Corrected is the form after the correction. It is nil while only the fields are listed.
+	Corrected json.RawMessage
+	Events    []Event // as they are stored, for a procedure's own Fold
 }
 
 // Condition tests the progress of a case.

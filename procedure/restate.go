@@ -25,14 +25,16 @@ func Restate(events []Event) []Event {
 		return events
 	}
 	events = slices.Clone(events)
-	var forms []*Event
+	var forms, counts []*Event
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Type == NoticePosted:
 			restateNotice(events[:i], *e)
 		case e.Type == CaseCorrected:
-			restateForms(forms, *e)
+			restateForms(forms, counts, *e)
 			forms = append(forms, e)
+		case e.Type == BallotCounted:
+			counts = append(counts, e)
 		case e.CarriedForm() != nil, e.Type == CaseStarted && len(e.Fields) > 0:
 			forms = append(forms, e)
 		}
@@ -59,13 +61,16 @@ func FormBefore(events []Event, seq int64) json.RawMessage {
 	return nil
 }
 
-// restateForms applies a correction to the earlier events that carry a form, in place.
-func restateForms(forms []*Event, correction Event) {
+// restateForms applies a correction to the earlier events that carry a form or a count, in place.
+func restateForms(forms, counts []*Event, correction Event) {
 	var p Corrected
 	if len(forms) == 0 || json.Unmarshal(correction.Data, &p) != nil { // the store refuses such a payload
 		return
 	}
 	patch := NewPatch(forms[len(forms)-1].Fields, correction.Fields)
+	for _, e := range counts {
+		e.Fields = patch.RespellCandidates(e.Fields)
+	}
 	for _, e := range forms {
 		if e.Seq >= p.Since {
 			e.Fields = patch.Merge(e.Fields)

@@ -3,6 +3,7 @@ package workflows
 import (
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/departure"
 )
@@ -15,10 +16,21 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+	c.redateOnCorrection("day", func(Case) calendar.Date { return matter.Deemed })
 
+	var stays procedure.Outcome
+	c.Repeatable(func() { stays = c.decideDeparture(&matter) })
+	if stays.State != "" {
+		return c.CloseWith(stays)
+	}
+	return c.Close(procedure.Completed, "职务已终止"+c.announceVacancy(matter.Community, matter.Serving-1, matter.Notice))
+}
+
+// decideDeparture has the end of an office decided and filed. It returns the case's outcome if the member stays, and otherwise zero.
+func (c Case) decideDeparture(matter *departure.Facts) procedure.Outcome {
 	if matter.Cause != departure.Resignation {
 		if c.Decide(departure.Verify) == procedure.Object {
-			return c.Close(procedure.Rejected, "职务终止的事实不成立，继续任职")
+			return procedure.Outcome{State: procedure.Rejected, Result: "职务终止的事实不成立，继续任职"}
 		}
 	} else {
 		answer := procedure.Submit
@@ -28,9 +40,9 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		}
 		switch {
 		case answer == procedure.Abandon:
-			return c.Close(procedure.Withdrawn, "本人撤回辞职，继续任职")
+			return procedure.Outcome{State: procedure.Withdrawn, Result: "本人撤回辞职，继续任职"}
 		case answer == procedure.Submit && !matter.Adopted():
-			return c.Close(procedure.Rejected, matter.Body.Name()+"没有通过辞职，继续任职："+matter.Result())
+			return procedure.Outcome{State: procedure.Rejected, Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result()}
 		}
 	}
 	change := departure.Change
@@ -38,7 +50,7 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		change = departure.DoubtfulChange
 	}
 	if c.Decide(change, About(matter.Doubt)) == procedure.Object {
-		return c.Close(procedure.Rejected, "经街道核实，辞职不成立，继续任职")
+		return procedure.Outcome{State: procedure.Rejected, Result: "经街道核实，辞职不成立，继续任职"}
 	}
-	return c.Close(procedure.Completed, "职务已终止"+c.announceVacancy(matter.Community, matter.Serving-1, matter.Notice))
+	return procedure.Outcome{}
 }

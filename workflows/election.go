@@ -46,20 +46,38 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 // holdElection prepares and runs the ballots, and returns the last result. If turnout was too low or the day was missed, it has a
 // new day set and starts again.
 func (c electionCase) holdElection() (elected procedure.Counted) {
-	for n, first := 1, true; !c.isOver(); first = false {
-		if c.preparePoll(first) { // on another day the same people stand
-			elected, n = c.runBallots(n)
-			if elected.State != rules.ElectionTooFew {
+	c.holdBallots(func(last int, _ procedure.Counted) {
+		for n, first := max(last, 1), true; !c.isOver(); first = false {
+			held := true
+			switch {
+			case first && last > 0:
+				elected, n = c.resumeBallots(last)
+			case c.preparePoll(first): // on another day the same people stand
+				elected, n = c.runBallots(n, count.First, c.matter.Day)
+			default:
+				held = false
+			}
+			if held && elected.State != rules.ElectionTooFew {
 				break
 			}
+			c.poll.arranged = false
+			c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
+			c.markRollIfOutdated()
+			c.renewRoll()
+			c.renominateAfterWithdrawals()
 		}
-		c.poll.arranged = false
-		c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
-		c.markRollIfOutdated()
-		c.renewRoll()
-		c.renominateAfterWithdrawals()
-	}
+	})
 	return elected
+}
+
+// resumeBallots is runBallots from the n-th ballot, the last that stands after a correction of count sheets.
+func (c electionCase) resumeBallots(n int) (procedure.Counted, int) {
+	last, b := c.ballots.opened[n-1], &c.poll.ballot
+	b.counted, b.kind = n, last.kind
+	if !last.counted {
+		b.counted, b.kind = n-1, c.ballots.opened[n-2].kind
+	}
+	return c.runBallots(n, last.kind, last.day)
 }
 
 // electionCase is an election or a by-election. Its lanes share what the pointers point to.
@@ -68,6 +86,8 @@ type electionCase struct {
 	matter *election.Facts
 	roll   *rollState
 	poll   *pollState
+	// announced has the answer with which the notices of each stage were last published.
+	announced map[string]procedure.Answer
 }
 
 // rollState is the state of the voters' roll.
@@ -87,19 +107,26 @@ type pollState struct {
 	unmet    bool // the candidates' meeting has not been recorded
 	unlisted int  // how many of the elected are not on the voters' roll
 	ballot   ballotState
+
+	listed      bool // the final list of candidates is published
+	crowdings   int  // how often a correction has changed whether a pre-selection is needed
+	modeChanges int  // how often a correction has changed whether there are proxies
 }
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
 func newElectionCase(k Case, matter *election.Facts) electionCase {
-	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
+	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
+		map[string]procedure.Answer{}}
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
+	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
+	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.OnAmendment(election.MoveDay, func(k Case) { c.onLane(k).applyNewDay() })
 	c.OnAmendment(election.MoveNext, func(k Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
 	return c
@@ -118,6 +145,9 @@ func (c electionCase) postNotices(stage string, answer procedure.Answer) {
 
 // postNoticesWithResult is postNotices for notices that quote a ballot's result.
 func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
+	if !c.isOver() {
+		c.announced[stage] = answer
+	}
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
 		if !n.Added || c.usesNewPath("notice-"+n.What) {
 			c.Post(c.matter.Notice(n.What, result))
@@ -132,16 +162,18 @@ func (c electionCase) decideByPlan(s procedure.Stage, how ...Option) procedure.A
 
 // prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
 func (c electionCase) prepareElection() {
-	pieces := []func(Case){func(k Case) {
-		c.onLane(k).postNotices(election.Audit.Name, c.onLane(k).decideByPlan(election.Audit))
-	}}
-	if c.matter.Chooser == election.Assembly {
-		pieces = append(pieces, func(k Case) {
-			c.onLane(k).postNotices(election.MeetingNotice.Name, c.onLane(k).decideByPlan(election.MeetingNotice))
-		})
-	}
-	c.Together(pieces...)
-	c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	c.Repeatable(func() {
+		pieces := []func(Case){func(k Case) {
+			c.onLane(k).postNotices(election.Audit.Name, c.onLane(k).decideByPlan(election.Audit))
+		}}
+		if c.matter.Chooser == election.Assembly {
+			pieces = append(pieces, func(k Case) {
+				c.onLane(k).postNotices(election.MeetingNotice.Name, c.onLane(k).decideByPlan(election.MeetingNotice))
+			})
+		}
+		c.Together(pieces...)
+		c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	})
 	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
 }
 
@@ -207,18 +239,32 @@ func (c electionCase) awaitNominations() {
 
 // preselect has a pre-selection (预选) held and published if there are too many nominees.
 func (c electionCase) preselect() {
-	if c.matter.Crowded {
-		c.postNotices(election.Preselection.Name, c.decideByPlan(election.Preselection))
+	if !c.matter.Crowded {
+		return
+	}
+	if answer := c.decideByPlan(election.Preselection, Until(c.watchCrowding())); answer != procedure.NoAnswer {
+		c.postNotices(election.Preselection.Name, answer)
 	}
 }
 
-// publishFinalList publishes the candidates, after a further nomination where too few are left.
+// publishFinalList publishes the candidates, after a further nomination where too few are left, or a pre-selection that a correction
+// has made necessary.
 func (c electionCase) publishFinalList() {
-	for c.decideByPlan(election.Final) == election.Nominate {
-		c.renominate()
-		c.preselect()
+	c.poll.listed = false
+	for again := true; again && !c.isOver(); {
+		if c.poll.crowdings > 0 {
+			c.preselect()
+		}
+		corrected := c.watchCrowding()
+		answer := c.decideByPlan(election.Final, Until(corrected))
+		again = answer == election.Nominate || corrected()
+		if answer == election.Nominate {
+			c.renominate()
+			c.preselect()
+		}
 	}
 	c.postNotices(election.Final.Name, procedure.Submit)
+	c.poll.listed = true
 }
 
 // renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result.
@@ -253,11 +299,11 @@ func (c electionCase) awaitPartyElection() string {
 	}
 }
 
-// runBallots holds ballots from the n-th on until the street accepts a result for its records, and returns that result and its ballot's
+// runBallots holds ballots from the n-th on, which is of that kind and on that day,
+// until the street accepts a result for its records, and returns that result and its ballot's
 // number. If a new election day is needed, it returns a result in the state ElectionTooFew and the next ballot's number.
-func (c electionCase) runBallots(n int) (procedure.Counted, int) {
-	day, tied := c.matter.Day, false
-	for kind := count.First; !c.isOver(); n++ {
+func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int) {
+	for tied := kind == count.Tied; !c.isOver(); n++ {
 		var t procedure.Counted
 		t, n, kind = c.holdBallot(n, kind, day)
 		for !c.isOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {

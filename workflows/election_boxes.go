@@ -17,14 +17,14 @@ type boxState struct {
 	decided func() *election.Decided // returns the decision in the current facts
 	// ballot is the one in progress, with only its number, its incidents and the stations that they name. Zero: there is none.
 	ballot  count.Ballot
-	ended   count.Ballot // the previous ballot, whose decisions apply to a recount
-	made    int          // how many decisions the case has had
-	pending int          // how many of them are not yet applied to the ballot
+	ended   map[int]count.Ballot // the earlier ballots by number, whose decisions apply to a recount
+	made    int                  // how many decisions the case has had
+	pending int                  // how many of them are not yet applied to the ballot
 }
 
 // watchStations returns a new boxState, and registers its applyDecision for each amendment about a polling station.
 func (c Case) watchStations(decided func() *election.Decided) *boxState {
-	boxes := &boxState{decided: decided}
+	boxes := &boxState{decided: decided, ended: map[int]count.Ballot{}}
 	for _, stage := range election.IncidentStages() {
 		if stage.Amends != nil {
 			c.OnAmendment(stage, boxes.applyDecision)
@@ -58,11 +58,8 @@ func (b *boxState) applyDecision(c Case) {
 
 // beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the function that ends it.
 func (b *boxState) beginBallot(n int, day calendar.Date) (end func()) {
-	b.ballot = count.Ballot{N: n, Day: day}
-	if b.ended.N == n {
-		b.ballot.Incidents, b.ballot.Stations = b.ended.Incidents, b.ended.Stations
-	}
-	return func() { b.ballot, b.ended = count.Ballot{}, b.ballot }
+	b.ballot = count.Ballot{N: n, Day: day, Incidents: b.ended[n].Incidents, Stations: b.ended[n].Stations}
+	return func() { b.ended[n], b.ballot = b.ballot, count.Ballot{} }
 }
 
 // watchDecisions returns a condition that becomes true with the next decision about a station.

@@ -14,7 +14,8 @@ type ballotState struct {
 	cancelled   bool       // that ballot was cancelled before a ballot paper was handed out
 	counted     int        // the ballot that was counted last
 	kind        count.Kind // the kind of the counted ballot
-	retirements int        // how many late withdrawals its result takes into account
+	retirements int        // how many late withdrawals and corrections its result takes into account
+	corrections int        // how often the list of void elections has been corrected
 	unvetted    int        // how many write-in winners have not been vetted
 }
 
@@ -24,7 +25,7 @@ func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false
-		k.writeActivity("撤回选票", countActivities.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open)
+		k.writeActivity("撤回选票", countActivities.CancelBallot, &gone, c.filing.Case, c.ballots.number(c.poll.ballot.open))
 		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
@@ -33,9 +34,14 @@ func (c electionCase) watchCandidates() {
 	})
 }
 
-// isResultOutdated reports whether a candidate has withdrawn since the last ballot was opened or counted.
+// countRetirements returns how often it has changed, outside the main lane, who can win a seat.
+func (c electionCase) countRetirements() int {
+	return c.Amendments(election.LateLeave) + c.poll.ballot.corrections
+}
+
+// isResultOutdated reports whether it has changed who can win a seat since the last ballot was opened or counted.
 func (c electionCase) isResultOutdated() bool {
-	return c.Amendments(election.LateLeave) != c.poll.ballot.retirements
+	return c.countRetirements() != c.poll.ballot.retirements
 }
 
 // holdBallot holds ballot n unless it has been counted, and returns the latest result with its ballot's number and kind. If ballot
@@ -43,7 +49,7 @@ func (c electionCase) isResultOutdated() bool {
 func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
 	b := &c.poll.ballot
 	for n > b.counted && !c.isOver() {
-		b.open, b.retirements = n, c.Amendments(election.LateLeave)
+		b.open, b.retirements = n, c.countRetirements()
 		t := c.openAndCountBallot(n, kind, day)
 		if !b.cancelled {
 			b.counted, b.kind = n, kind
@@ -52,7 +58,7 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 			}
 			break
 		}
-		b.cancelled = false
+		b.cancelled, c.ballots.opened = false, c.ballots.opened[:n-1]
 		if !c.matter.Short {
 			continue
 		}
@@ -74,7 +80,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 		return procedure.Counted{}
 	}
 	b := &c.poll.ballot
-	b.retirements = c.Amendments(election.LateLeave)
+	b.retirements = c.countRetirements()
 	c.recordEvents(c.ctx) // the recorder reads a result's names from the ballot, which is about to change
 	var j count.Judged
 	o := c.ballotOpening(b.counted, b.kind, day)

@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"slices"
+
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -26,18 +28,32 @@ func (c electionCase) applyNewDay() {
 }
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
-func (c electionCase) redatePlanned() {
+func (c electionCase) redatePlanned() { c.moveDueDays("按新的选举日重排", c.matter.Due) }
+
+// moveDueDays moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or has
+// passed. why labels the activity.
+func (c Case) moveDueDays(why string, due func(stage string) calendar.Date) {
 	for _, t := range c.liveTasks() {
-		k, day := t.round.clock, c.matter.Due(t.round.stage.Name)
+		k, day := t.round.clock, due(t.round.stage.Name)
 		if k == nil || !k.fixed || day.Before(c.today()) || day == k.deadline.Day {
 			continue
 		}
 		r := k.reminds
 		r.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: day}
-		if p, ok := c.resolvePlan(r, k.title+"：按新的选举日重排"); ok && !k.stopped && !c.isOver() {
+		if p, ok := c.resolvePlan(r, k.title+"："+why); ok && !k.stopped && !c.isOver() {
 			c.applyDeadline(k, p, procedure.SystemEngine, "")
 		}
 	}
+}
+
+// redateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
+func (c Case) redateOnCorrection(field string, due func(k Case) calendar.Date) {
+	c.OnCorrection(func(k Case, made procedure.Correction) {
+		if slices.Contains(made.Fields, field) {
+			day := due(k)
+			k.moveDueDays("按更正后的日期重排", func(string) calendar.Date { return day })
+		}
+	})
 }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
@@ -80,19 +96,58 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	return inTime
 }
 
-// publishArrangements has the polling places and the proxies entered, and publishes them. Both notices name the election day, so
-// this is repeated if the day moves meanwhile.
+// publishArrangements has the polling places and the proxies entered and published, and keeps both open until their last days. Both
+// notices name the election day, so this is repeated if the day moves meanwhile, or if a correction changes whether there are proxies.
 func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
 	for again := true; again && !c.isOver(); {
 		c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
-		moved := c.watchDayMoves()
-		if c.matter.Mode != rules.ResidentReps && c.askForProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
-			c.postNotices(election.Proxies.Name, procedure.Submit)
+		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
+		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
+		if c.matter.Timed && c.usesNewPath("arrangements stay open") {
+			c.Together(
+				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
+				func(k Case) {
+					if c.onLane(k).publishProxies(outdated) {
+						c.onLane(k).keepOpen(election.Proxies, outdated)
+					}
+				})
+		} else {
+			c.publishProxies(outdated)
 		}
-		again = moved()
+		again = outdated()
 	}
 	c.poll.arranged = true
+}
+
+// publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
+func (c electionCase) publishProxies(outdated func() bool) bool {
+	if c.matter.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit { // representatives vote themselves (art. 19)
+		return false
+	}
+	c.postNotices(election.Proxies.Name, procedure.Submit)
+	return true
+}
+
+// keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and publishes each
+// further answer.
+func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
+	last, closed := election.LastDayOf(stage, c.matter.Day, c.filing.Figures), false
+	if c.today().After(last) || outdated() {
+		return
+	}
+	stage.Does = "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
+	about := About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
+	c.Together(
+		func(k Case) {
+			c.onLane(k).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
+			closed = true
+		},
+		func(k Case) {
+			for !closed && k.Decide(stage, about, Until(func() bool { return closed })) == procedure.Submit {
+				c.onLane(k).postNotices(stage.Name, procedure.Submit)
+			}
+		})
 }
 
 // askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.

@@ -18,7 +18,7 @@ func (c electionCase) endWhenVoid() {
 
 // recount has the sheets of ballot n entered, counted and witnessed again after its result was announced, and returns the result.
 func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
-	c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, n)
+	c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, c.ballots.number(n))
 	return c.countBallot(n, kind, c.today())
 }
 
@@ -56,10 +56,12 @@ func (c electionCase) repeatFromCommittee() {
 		return
 	}
 	c.Post(c.matter.RepeatNotice())
-	if c.matter.Chooser == election.Assembly {
-		c.postNotices(election.MeetingNotice.Name, c.decideByPlan(election.MeetingNotice))
-	}
-	c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	c.Repeatable(func() {
+		if c.matter.Chooser == election.Assembly {
+			c.postNotices(election.MeetingNotice.Name, c.decideByPlan(election.MeetingNotice))
+		}
+		c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	})
 	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
 	c.registerVoters()
 	c.Forbid()

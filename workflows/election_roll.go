@@ -25,6 +25,9 @@ func (c electionCase) registerVoters() {
 // objections and for their answers.
 func (c electionCase) publishRoll() {
 	answer := c.decideByPlan(election.Roll)
+	if c.isOver() {
+		return
+	}
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
 	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath("objections from publication") {

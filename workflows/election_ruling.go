@@ -6,6 +6,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/postponement"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -15,6 +16,9 @@ import (
 
 // postponementActivities names the activity of a postponement by method; its value is never used.
 var postponementActivities *postponement.Activities
+
+// complaintActivities names the activity of a complaint by method; its value is never used.
+var complaintActivities *count.Orders
 
 // rulingCase is a complaint against an election, or its annulment.
 type rulingCase struct {
@@ -57,11 +61,27 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		notes = append(notes, ruling.Irreversible)
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
-	due := DueOn(c.deadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day)
+	lastDay := func(k Case) calendar.Date {
+		return k.deadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
+	}
+	day := lastDay(c.Case)
+	due := func(a *askOptions) { a.dueDay = day }
+	c.redateOnCorrection("received", func(k Case) calendar.Date {
+		day = lastDay(k)
+		return day
+	})
 	for !c.isOver() {
-		stage, answer := level.Decide, c.decideAndPost(level.Decide, due, About(subject))
+		var by procedure.Actor
+		stage, answer := level.Decide, c.decideAndPost(level.Decide, due, About(subject), AnsweredBy(&by))
 		if answer == election.Recount {
-			stage, answer = level.Recount, c.decideAndPost(level.Recount, due, About("选举还没有备案的，由街道在它的备案待办里点重新清点；已经备案的，当众清点，把记录附在这里"))
+			c.orderRecount(by)
+			stage, answer = level.Recount, c.decideAndPost(level.Recount, due, About(recountAdvice))
+		}
+		if answer == ruling.Reseat {
+			if c.decideAndPost(level.Reseat, due) == procedure.Submit {
+				return c.Close(procedure.Completed, c.matter.Outcome(level.Reseat.Name, procedure.Submit))
+			}
+			continue
 		}
 		switch answer {
 		case procedure.Abandon:
@@ -76,6 +96,16 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		}
 	}
 	return c.Close(procedure.Terminated, "")
+}
+
+const recountAdvice = "选举还没有备案的，在它的计票页重新录入计票单（还没有退回的，点「更正计票单」）；已经备案的，当众清点，把记录附在这里"
+
+// orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
+func (c rulingCase) orderRecount(by procedure.Actor) {
+	if c.usesNewPath("an ordered recount reopens its ballot") {
+		c.recordEvents(c.ctx)
+		c.writeActivity("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.filing.Case, c.seq, by)
+	}
 }
 
 // ElectionAnnulment is the workflow in which the street or the district declares an election void of its own accord.

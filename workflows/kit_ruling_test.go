@@ -89,3 +89,7 @@ func rulingScripts() []script {
 		play("-refused", electing.Postponement, procedure.Rejected, later, says("2026-11-25 10:00", "approve", procedure.Object, government)),
 	}
 }
+
+func (f *fakeCount) ReopenOrderedBallot(context.Context, string, int64, procedure.Actor) error {
+	return nil
+}

@@ -17,7 +17,9 @@ type paperVote struct {
 	Case
 	counting, witnesses procedure.Stage
 	postResult          func(count.Judged) // publishes a ballot's result; the recorder adds the names
+	heading             func() election.Heading
 	boxes               *boxState
+	ballots             *ballotLog
 	// cancelled reports whether the open ballot was taken back; nil: it never is.
 	cancelled func() bool
 }
@@ -31,27 +33,31 @@ func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis pro
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
-// awaitAndHoldBallot waits until day begins, and then opens the n-th ballot, has it counted and returns the result.
-func (c paperVote) awaitAndHoldBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
-	c.awaitMoment("polling", "投票日", day.Start(), c.counting.Basis)
-	return c.openAndCountBallot(n, kind, day)
+// newPaperVote returns the state of a vote on paper, and registers what a correction does to its ballots.
+func newPaperVote(k Case, counting, witnesses procedure.Stage) paperVote {
+	c := paperVote{Case: k, counting: counting, witnesses: witnesses, ballots: &ballotLog{}}
+	k.OnCorrection(c.ballots.followCorrection)
+	return c
 }
 
 // openAndCountBallot opens the n-th ballot, has it counted and announced, and returns the result.
 func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
+	if !c.isOver() {
+		c.ballots.opened = append(c.ballots.opened[:n-1], openedBallot{kind: kind, day: day})
+	}
 	c.writeActivity("准备计票单", countActivities.OpenBallot, nil, c.ballotOpening(n, kind, day))
 	return c.countBallot(n, kind, day)
 }
 
 // ballotOpening returns the input of the activities that open and count ballot n.
 func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) count.Opening {
-	return count.Opening{Number: c.filing.Case, N: n, Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
+	return count.Opening{Number: c.filing.Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
 }
 
 // countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces and returns it.
 // The case is irrevocable from the count on. It returns the zero value if the ballot is cancelled or the case is over.
 func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
-	defer c.boxes.beginBallot(n, day)()
+	defer c.boxes.beginBallot(c.ballots.number(n), day)()
 	for why := ""; !c.isOver(); {
 		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
@@ -75,9 +81,10 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		switch answer := c.Decide(witnesses, DueOn(due), About(j.ForWitness()), Until(changed)); {
 		case changed():
 		case answer == procedure.Agree:
+			c.ballots.opened[n-1].counted = true
 			return c.announceResult(j)
 		default:
-			c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, n)
+			c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, c.ballots.number(n))
 		}
 	}
 	return procedure.Counted{}

@@ -5,6 +5,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -22,34 +23,71 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	street := false // it called the vote
-	notice := func(what, result string) procedure.Posted { return matter.Notice(what, result, street) }
-	result := func(j count.Judged) { k.Post(notice(electing.NoticeResult, j.Text()+"。")) }
-	boxes := k.watchStations(func() *election.Decided { return matter.Decided })
-	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, postResult: result, boxes: boxes}, &matter}
+	c := newRecallCase(k, &matter)
 
-	if c.verifyPetition() == procedure.Refuse {
+	refused := false
+	c.Repeatable(func() {
+		if refused = c.verifyPetition() == procedure.Refuse; refused {
+			return
+		}
+		c.Decide(recall.Defence)
+		c.callVote()
+		c.Post(c.notice(recall.NoticeVote, ""))
+		c.awaitPollingDay(&matter.Day)
+	})
+	if refused {
 		return c.Close(procedure.Refused, "罢免要求不符合法定条件")
 	}
-	c.Decide(recall.Defence)
-	street = c.callVote()
-	c.Post(notice(recall.NoticeVote, ""))
-	t := c.holdVote(func() { c.Post(notice(recall.NoticeAgain, "")) })
+
+	t := c.holdVote()
 	if t.Filled == 0 {
 		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.today(), filing.Figures))
 	}
-	c.Decide(recall.Change)
-	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted { return notice(committee.NoticeChange, follows) })
+	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted {
+		return c.notice(committee.NoticeChange, follows)
+	})
 	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
 }
 
 type recallCase struct {
 	paperVote
 	matter *recall.Facts
+	street bool // it has called the vote
+	missed bool // the committee has not called the vote in time
+}
+
+// newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
+func newRecallCase(k Case, matter *recall.Facts) *recallCase {
+	c := &recallCase{paperVote: newPaperVote(k, recall.Count, recall.Witnesses), matter: matter}
+	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, j.Text()+"。")) }
+	c.heading = func() election.Heading {
+		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
+	}
+	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
+	k.redateOnCorrection("received", func(Case) calendar.Date {
+		if len(c.ballots.opened) > 0 { // the count is due on the polling day
+			return calendar.Date{}
+		}
+		return matter.CallBy
+	})
+	return c
+}
+
+func (c *recallCase) notice(what, result string) procedure.Posted {
+	return c.matter.Notice(what, result, c.street)
+}
+
+// awaitPollingDay waits until the day *day begins, which a correction may change.
+func (c *recallCase) awaitPollingDay(day *calendar.Date) {
+	for corrected := true; corrected && !c.isOver(); {
+		awaited := *day
+		c.awaitMomentOr(election.WaitPolling, "投票日", awaited.Start(), c.counting.Basis, func() bool { return *day != awaited })
+		corrected = *day != awaited
+	}
 }
 
 // verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted only with a reason.
-func (c recallCase) verifyPetition() procedure.Answer {
+func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
@@ -57,28 +95,43 @@ func (c recallCase) verifyPetition() procedure.Answer {
 		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
-// callVote asks the committee to call the recall vote. It asks the street instead, and returns true, if the committee does not call the
-// vote in time or its chair is to be recalled.
-func (c recallCase) callVote() (street bool) {
-	if !c.matter.Chief && c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit {
-		return false
+// callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the vote in time or
+// its chair is to be recalled.
+func (c *recallCase) callVote() {
+	c.street = c.matter.Chief || c.missed
+	if !c.street {
+		if c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit || c.isOver() {
+			return
+		}
+		c.street, c.missed = true, true
 	}
 	if c.today().After(c.matter.CallBy) {
 		c.Decide(recall.ByStreet())
 	} else {
 		c.Decide(recall.ByStreet(), DueOn(c.matter.CallBy))
 	}
-	return true
 }
 
-// holdVote holds the recall vote and returns its result. While more papers come back than were issued, it has a new day set, calls the
-// function again to announce that day, and repeats the vote.
-func (c recallCase) holdVote(again func()) procedure.Counted {
-	t := c.awaitAndHoldBallot(1, count.Recall, c.matter.Day)
-	for n := 2; t.Next == rules.NextAnew; n++ {
-		c.Decide(recall.Again)
-		again()
-		t = c.awaitAndHoldBallot(n, count.Again, c.matter.Next)
-	}
+// holdVote holds the recall vote, has the street file it if a member is recalled, and returns its result. While more papers come back
+// than were issued, it has a new day set and announced, and repeats the vote.
+func (c *recallCase) holdVote() (t procedure.Counted) {
+	c.holdBallots(func(last int, result procedure.Counted) {
+		t = result
+		switch {
+		case last == 0:
+			t = c.openAndCountBallot(1, count.Recall, c.matter.Day)
+		case t.Ballot == 0:
+			t = c.countBallot(last, count.Again, c.matter.Next)
+		}
+		for n := max(last, 1) + 1; t.Next == rules.NextAnew; n++ {
+			c.Decide(recall.Again)
+			c.Post(c.notice(recall.NoticeAgain, ""))
+			c.awaitPollingDay(&c.matter.Next)
+			t = c.openAndCountBallot(n, count.Again, c.matter.Next)
+		}
+		if t.Filled > 0 {
+			c.Decide(recall.Change)
+		}
+	})
 	return t
 }

@@ -16,7 +16,8 @@ import (
 
 // CorrectionRequest is a request to correct values of a case's form.
 type CorrectionRequest struct {
-	Values json.RawMessage `json:"values" doc:"the right value of each field to correct; null clears a field"`
+	Values json.RawMessage `json:"values,omitempty" doc:"the right value of each field to correct; null clears a field"`
+	Ballot int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"instead of values: the ballot whose count sheets two people enter again"`
 	Reason string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"required, except for a preview"`
 	Files  []string        `json:"files,omitempty" maxItems:"50"`
 }
@@ -39,7 +40,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		return Prepared{}, err
 	}
 	a := Prepared{Case: m.Case, Input: input{Opinion: in.Reason, files: in.Files}}
-	impact, err := s.assessRequest(ctx, m, in.Values)
+	impact, err := s.assessRequest(ctx, m, in)
 	if err != nil {
 		return a, err
 	}
@@ -63,7 +64,7 @@ func (i impact) addTo(a *Prepared) {
 }
 
 // assessRequest checks that the user may correct these values now, and returns what follows from that.
-func (s *Service) assessRequest(ctx context.Context, m Loaded, values json.RawMessage) (impact, error) {
+func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequest) (impact, error) {
 	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		return impact{}, no
 	}
@@ -71,13 +72,16 @@ func (s *Service) assessRequest(ctx context.Context, m Loaded, values json.RawMe
 	if err != nil {
 		return impact{}, err
 	}
-	if err := m.requireReadable(values); err != nil {
+	if in.Ballot != 0 {
+		return s.assessRecountRequest(ctx, past, in)
+	}
+	if err := m.requireReadable(in.Values); err != nil {
 		return impact{}, err
 	}
-	if err := past.requireNotErased(values); err != nil {
+	if err := past.requireNotErased(in.Values); err != nil {
 		return impact{}, err
 	}
-	wanted, outOfBounds, err := m.proc.WithValues(past.form, values)
+	wanted, outOfBounds, err := m.proc.WithValues(past.form, in.Values)
 	if err != nil {
 		return impact{}, err
 	}
@@ -135,15 +139,7 @@ func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, 
 		return err
 	}
 	proposal := past.events[pending.Seq-1]
-	wanted := procedure.NewPatch(procedure.FormBefore(past.events, proposal.Seq), proposal.Fields).Merge(past.form)
-	if procedure.IsSameJSON(wanted, past.form) {
-		return procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
-	}
-	slips, err := past.findSlips(wanted)
-	if err != nil {
-		return err
-	}
-	impact, err := s.assess(ctx, past, slips, wanted, pending.By)
+	impact, err := s.reassess(ctx, past, proposal, pending.By)
 	if err != nil {
 		return err
 	}
@@ -151,6 +147,22 @@ func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, 
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	a.Input.formAttachments = proposed.Papers
 	return err
+}
+
+// reassess returns what follows now from the correction that by has proposed with an event.
+func (s *Service) reassess(ctx context.Context, past casePast, proposal procedure.Event, by procedure.Actor) (impact, error) {
+	if ballot := correctedFieldsOf(proposal).Ballot; ballot != 0 {
+		return s.assessRecount(ctx, past, ballot, by)
+	}
+	wanted := procedure.NewPatch(procedure.FormBefore(past.events, proposal.Seq), proposal.Fields).Merge(past.form)
+	if procedure.IsSameJSON(wanted, past.form) {
+		return impact{}, procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
+	}
+	slips, err := past.findSlips(wanted)
+	if err != nil {
+		return impact{}, err
+	}
+	return s.assess(ctx, past, slips, wanted, by)
 }
 
 // WithdrawCorrection withdraws the correction that waits for its confirmation.

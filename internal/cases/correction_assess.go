@@ -59,7 +59,8 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	a := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
 	a.by, a.wanted, a.Base = by, wanted, past.Case.Seq
-	a.patch = procedure.NewPatch(past.form, rules.SpreadNames(past.form, wanted))
+	past.progress.Corrected = rules.SpreadNames(past.form, wanted)
+	a.patch = procedure.NewPatch(past.form, past.progress.Corrected)
 	a.noticeTexts = map[string]procedure.NoticeRecord{}
 	a.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
 	for _, slip := range slips {
@@ -71,7 +72,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	if err := a.walkRecord(ctx); err != nil {
 		return impact{}, err
 	}
-	a.impact.form = a.is.form
+	a.impact.form, past.progress.Corrected = a.is.form, a.is.form
 	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
 	if i := slices.IndexFunc(slips, func(s slip) bool { return !slices.Contains(a.Fields, s.field) }); i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
@@ -112,6 +113,8 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 			err = a.assessEntry(ctx, entries[0])
 			entries = entries[1:]
 			e.Fields, corrected.Fields = a.was.form, a.is.form
+		case e.Type == procedure.BallotCounted:
+			corrected.Fields = a.patch.RespellCandidates(e.Fields)
 		case e.Type == procedure.NoticePosted && e.Seq > a.Since:
 			corrected, err = a.assessNotice(ctx, e, a.events[i+1:])
 		}

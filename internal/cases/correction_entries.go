@@ -56,7 +56,7 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 	}
 	p.events = procedure.Restate(p.stored)
 	p.form = procedure.FormBefore(p.events, m.Case.Seq+1)
-	p.progress.Form, p.progress.Today = p.form, calendar.DateOf(m.now)
+	p.progress.Form, p.progress.Events, p.progress.Today = p.form, p.stored, calendar.DateOf(m.now)
 	if err := p.progress.Fold(p.stored, nil); err != nil {
 		return p, err
 	}

@@ -100,6 +100,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 // correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason.
 func (m Loaded) correctionRecord(stored []procedure.Event, e, proposal procedure.Event, hidden []string) CorrectionRecord {
 	changes := m.describeChanges(procedure.FormBefore(stored, e.Seq), e.Fields, hidden)
+	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
 }
 
@@ -180,7 +181,7 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 		Findings: []procedure.Finding{}, Changes: []procedure.ChangedValue{}, Confirmers: []procedure.Confirmer{}, Again: []StageRef{},
 		Notices: []CorrectionNoticePreview{}, Reissued: []string{},
 	}
-	impact, err := s.assessRequest(ctx, m, in.Values)
+	impact, err := s.assessRequest(ctx, m, in)
 	if no := procedure.AsError(err); no != nil {
 		preview.Findings = refusalAsFindings(no)
 		return &preview, nil
@@ -197,7 +198,7 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 		return nil, err
 	}
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
-	preview.Changes = m.describeChanges(current, impact.form, hidden)
+	preview.Changes = append(m.describeChanges(current, impact.form, hidden), describeRecount(impact.CorrectedFields)...)
 	preview.Findings = append(preview.Findings, impact.warnings...)
 	preview.Confirmers = append(preview.Confirmers, impact.Confirmers...)
 	for _, n := range impact.Notices {

@@ -29,6 +29,8 @@ type Extension struct {
 	MarkNotices func(ctx context.Context, c record.Case, notices []record.Notice) error
 	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
 	MayReadBallotFiles func(ctx context.Context, number string) error
+	// Recounts lets a correction name a ballot instead of values.
+	Recounts Recounts
 	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.
 	LastCount func(ctx context.Context, number string) (count *procedure.Counted, names json.RawMessage, err error)
 }

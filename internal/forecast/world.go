@@ -131,6 +131,8 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		return p.judgeBallot(args[0].(count.Opening)), nil
 	case "CancelBallot":
 		return true, nil
+	case "RestoreLaterBallots":
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "set_aside" }) == nil, nil
 	case "MoveElections":
 		if o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
 			return []string{o.Subject}, nil

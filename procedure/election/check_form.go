@@ -21,6 +21,8 @@ type checker struct {
 	sources rules.Sources
 	today   calendar.Date
 	procedure.Findings
+	// past is true if a correction checks an earlier answer. The workflow makes up for too few or too many candidates then.
+	past bool
 	// nominating is true while the announced window for nominations is open.
 	nominating bool
 	// vetted are all earlier nominees. One who has left the list may still be named as a relative.
@@ -188,6 +190,8 @@ func (k *checker) checkContests(allowed margin) {
 		}
 		switch {
 		case twice, tooFew && allowed == anyFewer:
+		case tooFew && k.past && len(k.form.People) > 0:
+			k.Warn(f.Code, "people", "%s。人数不够的须补充提名，过多的须预选", strings.TrimSuffix(f.Text, "。"))
 		case tooFew && k.nominating && len(k.form.People) > 0:
 			k.Warn(f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
 		default:

@@ -110,16 +110,16 @@ var (
 			Writes: []string{"people", "withdrawn", "deceased", "voters", "roll_note", "representatives", "women"}},
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
-		Options: withNominateOption(singleSubmitOption("公布正式候选人"), "补充提名")}
+		Reviews: []string{}, Options: withNominateOption(singleSubmitOption("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
-		Seat:        organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"hours", "stations", "staff"}},
+		RecusalRule: candidatesRecuse, OptionalDuring: WaitPlace,
+		Basis: procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
+		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"hours", "stations", "staff"}},
 		Options: singleSubmitOption("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
+		RecusalRule: candidatesRecuse, OptionalDuring: WaitProxies,
+		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: undatedPlanned,
@@ -131,8 +131,8 @@ var (
 		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: undatedOnPollingDay,
-		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}},
-		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}}, Reviews: []string{},
+		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
@@ -141,18 +141,19 @@ var (
 		RecusalRule:  candidatesRecuse,
 		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
-		Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
+		Reviews: []string{}, Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		NoEarlierDay: true,
 		Editing:      procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
 		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
-	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
+	Review = procedure.Stage{Name: electing.ReviewStage, Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
 		Basis:       procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
-			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
+			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"},
+				Replaced: true},
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,

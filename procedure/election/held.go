@@ -43,13 +43,17 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 		return h, nil
 	}
 	h.Final = !h.history.counting && (last.Result.Next == rules.NextCompleted || last.Result.Next == rules.NextMayRest)
-	for _, s := range last.Result.Seated {
+	rulings, err := RulingsOn(ctx, r, filed.Number)
+	for _, s := range rulings.Reseat(last.Result).Seated {
 		if !s.Sitting {
 			h.Winners = append(h.Winners, SeatedMember((*electing.Tally)(last), s))
 		}
 	}
-	return h, nil
+	return h, err
 }
+
+// State returns what the events of the election say about its ballots.
+func (h Held) State() electing.State { return h.history.State.State }
 
 // Confirmed reports whether the result of the n-th ballot has been announced.
 func (h Held) Confirmed(n int) bool { return n <= h.history.LastCount().Ballot }

@@ -68,7 +68,7 @@ var PollRuling = procedure.Stage{Name: "poll_ruling", Title: "中止投票的处
 var (
 	AddStation = incidentStage(electing.AddStation, "增设投票站", "增设投票站或者流动票箱", StationDeciderFigure,
 		"没有查到规定，由居民选举委员会决定并公告，开始计票以后不再增设", []string{"added"},
-		[]string{Proxies.Name, WaitPolling, WaitNextBallot, Count.Name, PollRuling.Name},
+		[]string{WaitPlace, Proxies.Name, WaitPolling, WaitNextBallot, Count.Name, PollRuling.Name},
 		"投票时间和地点公布以后、开始计票以前才能增设投票站。还没有公布的，请在公布时一并写上")
 	SuspendPoll = incidentStage(electing.Suspend, "中止投票", "中止投票，封存票箱并报告", SuspendDeciderFigure,
 		"没有查到规定，由居民选举委员会当场封存、记录并报告，等待处理决定", []string{"boxes", "every_box", "seal"},

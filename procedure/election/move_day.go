@@ -23,6 +23,8 @@ const (
 	WaitRegistration = "registration"
 	WaitObjections   = "objections"
 	WaitNominations  = "nominations"
+	WaitPlace        = "place_changes"
+	WaitProxies      = "further_proxies"
 	WaitPolling      = "polling"
 )
 
@@ -129,6 +131,11 @@ func (f Facts) Due(stage string) calendar.Date {
 		return f.Days[nominations.to]
 	}
 	return f.Days[stage]
+}
+
+// LastDayOf returns the last lawful day for publishing Place or Proxies, for an election on day.
+func LastDayOf(stage procedure.Stage, day calendar.Date, figures map[string]int64) calendar.Date {
+	return day.AddDays(-int(figures[stage.Name+"_notice"]))
 }
 
 // checkNewElectionLimit blocks a new election day or tie-break day that is more days after the last count than the figure "new_election"

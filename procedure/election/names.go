@@ -224,6 +224,10 @@ func replacementNote(s electing.State) string {
 	if slices.ContainsFunc(s.Answers, func(a procedure.TaskAnswer) bool { return a.Answer == Recount && a.Index > first.Index }) {
 		return "按申诉的处理要求，选票已经重新清点。" + note
 	}
+	isReopening := func(n procedure.PostedNotice) bool { return n.What == electing.NoticeReopened && n.Index > first.Index }
+	if slices.ContainsFunc(s.Notices, isReopening) {
+		return "选票已经重新清点。" + note
+	}
 	return note
 }
 

@@ -26,7 +26,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		Hours: f.Hours, Places: PlacesOf(f.Stations), Counts: s.Confirmed(listing...),
 		Counting: s.IsAnyUnfinished(Count.Name, Witnessing.Name),
 		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},
-		Arranged: s.Fact(Place.Name, procedure.Submit, "公布投票时间和地点以后"),
+		Arranged: s.arrangement(Place, "公布投票时间和地点以后"),
 		Filed:    s.Fact(Review.Name, procedure.Agree, "街道备案以后"), FiledBy: s.DecidingUnit(Review.Name, procedure.Agree)}
 	if !f.Partial {
 		r.Term = f.Term
@@ -45,8 +45,8 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	if f.Mode == rules.ResidentReps { // they vote themselves (art. 19)
 		r.Representatives = f.Representatives
 	} else {
-		r.ProxyList = s.Fact(Proxies.Name, procedure.Submit, "公布委托投票名单以后（没有人委托的，提交空的名单）")
-		if s.IsUnfinished(Place.Name) { // the day has moved, and the list is published again
+		r.ProxyList = s.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
+		if !r.Arranged.Known() && s.HasEntered(Place.Name) { // the day has moved, and the list is published again
 			r.ProxyList = r.Arranged
 		}
 	}
@@ -68,6 +68,16 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		}
 	}
 	return r, nil
+}
+
+// arrangement returns when Place or Proxies was published for the present election day, or else the text waitsFor. The stage may be
+// open meanwhile, for changes.
+func (s State) arrangement(stage procedure.Stage, waitsFor string) electing.Fact {
+	published, moved := s.LastExit(procedure.Submit, stage.Name), s.LastExit(procedure.Submit, MoveDay.Name, NewDay.Name)
+	if published.Stage == "" || published.Index < moved.Index {
+		return electing.Fact{WaitsFor: waitsFor}
+	}
+	return electing.Fact{At: published.At}
 }
 
 // comingBallot returns the next ballot's day, or what that ballot still waits for. It returns zero if no further ballot is due.

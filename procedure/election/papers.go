@@ -25,6 +25,23 @@ func (f Facts) Notice(what, result string) procedure.Posted {
 	return posted
 }
 
+// redraftNotice returns the published notice n as it reads with these facts. If they do not call for it, its text withdraws it.
+func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
+	set := f.noticeTemplates()
+	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == n.What })
+	if i < 0 { // a decision, which quotes no fact
+		return n
+	}
+	if n.What == NoticeDay && f.Repeat != nil {
+		return f.RepeatNotice()
+	}
+	drafted := f.Notice(n.What, "")
+	if holds := noticeConditions[set[i].If].holds; holds != nil && !holds(f) {
+		drafted.Text = "本公告不再适用。"
+	}
+	return drafted
+}
+
 // issuer returns the name of the body that signs a notice. by is "street", "outgoing" or "committee".
 func (f Facts) issuer(by string) string {
 	return map[string]string{

@@ -77,6 +77,9 @@ func (k *checker) applyPreselection(h *history) {
 	f := k.form
 	f.People, f.Ranking = h.standing, nil
 	crowded := f.preselectionContests(k.figures) // a ballot may name as many as go on
+	if k.past && len(f.PreVotes) > 0 {
+		crowded = k.keepVotedContests(h, crowded)
+	}
 	var rows []PreVotes
 	for _, c := range crowded {
 		for _, name := range c.Candidates {
@@ -111,11 +114,23 @@ func (k *checker) applyPreselection(h *history) {
 	if k.unsettled {
 		return
 	}
-	k.derive("pre_votes", rows)
+	deriveList(k, "pre_votes", rows)
 	k.derive("pre_voters", k.form.Voters)
-	k.derive("ranking", k.form.Ranking)
+	deriveList(k, "ranking", k.form.Ranking)
 	k.filterPeople(func(p Person) bool { return !p.isAmong(out) })
 	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.candidateList().String(), "\n", "；"))
+}
+
+// keepVotedContests returns those of crowded in which the pre-selection was held, and removes the votes for other offices from
+// k.form. After the number of seats has been corrected, other offices may have too many nominees than at that time.
+func (k *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules.Contest {
+	k.form.Ranking = h.recorded.Ranking
+	k.form.PreVotes = slices.DeleteFunc(slices.Clone(k.form.PreVotes), func(v PreVotes) bool {
+		return v.Office != "" && !slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == v.Office })
+	})
+	return slices.DeleteFunc(crowded, func(c rules.Contest) bool {
+		return !slices.ContainsFunc(k.form.PreVotes, func(v PreVotes) bool { return hasName(c.Candidates, v.Name) })
+	})
 }
 
 // checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the stored votes

@@ -21,6 +21,10 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	}
 	k := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
 		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted}
+	_, k.past = procedure.PastOf(ctx, who.Case)
+	if k.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
+		return procedure.Check{}, nil
+	}
 	k.form.Deceased = union(f.Deceased, h.diedBefore...)
 	err = rulesByStage[who.Stage].run(ctx, r, &k, h)
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err

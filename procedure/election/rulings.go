@@ -12,7 +12,7 @@ import (
 )
 
 // Recount is the street's answer that has the last ballot counted again, on the decision of a complaint.
-const Recount procedure.Answer = "recount"
+const Recount = electing.Recount
 
 // Annul is what a ruling asks of an election that it has declared wholly void (procedure.Outcome.Asks).
 const Annul procedure.Answer = "annul"
@@ -77,9 +77,8 @@ func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (
 
 // describeDecisiveBoxes returns a sentence for each ballot whose void boxes may have changed its latest result.
 func (s State) describeDecisiveBoxes() (said []string) {
-	for i, c := range s.Counts {
-		superseded := i+1 < len(s.Counts) && s.Counts[i+1].Ballot == c.Ballot
-		if !superseded && c.Tally != nil && c.Tally.Voided != "" && c.Tally.Voided != electing.VoidHarmless {
+	for _, c := range s.Standing() {
+		if c.Tally != nil && c.Tally.Voided != "" && c.Tally.Voided != electing.VoidHarmless {
 			said = append(said, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, c.Tally.Voided.Text()))
 		}
 	}
@@ -96,7 +95,7 @@ func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage stri
 	if err != nil {
 		return nil, err
 	}
-	why := "结果已经公布，申诉的处理机关要求时才重新清点。收到书面申诉的，请发起「选举结果申诉」。"
+	why := "计票单录错了的，请在计票页点「更正计票单」。收到书面申诉的，请发起「选举结果申诉」。"
 	for _, r := range rulings {
 		if r.Recount.IsZero() {
 			continue
@@ -105,9 +104,12 @@ func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage stri
 		if err != nil {
 			return nil, err
 		}
-		if !s.LastCount().At.After(r.Recount) {
+		if ballot := s.OrderedBallot(r); !s.wasRecounted(ballot, r.Recount) {
 			refused := map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
-				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}
+				"申诉 %s 的处理机关要求重新清点第 %d 次投票。请先在计票页点「更正计票单」，或者在那个办件里登记清点的结果，再备案。", r.Case, ballot)}
+			if ballot != s.LastCount().Ballot {
+				refused[Recount] = refused[procedure.Agree]
+			}
 			if void := annulmentNumber(rulings); void != "" {
 				refused[Recount] = procedure.Errorf(procedure.Conflict, codeAnnulled,
 					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。", void, r.Case)
@@ -117,6 +119,22 @@ func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage stri
 		why = "申诉 " + r.Case + " 要求的重新清点已经办完，可以备案。请到那个办件里登记清点的结果。"
 	}
 	return map[procedure.Answer]*procedure.Error{Recount: procedure.Errorf(procedure.Conflict, "election.no_recount", "%s", why)}, nil
+}
+
+// wasRecounted reports whether a witness has confirmed a new count of a ballot since a time. A result that was only computed again
+// does not count.
+func (s State) wasRecounted(ballot int, since time.Time) bool {
+	counted := false
+	for i, c := range s.Counts {
+		isWitnessed := func(e procedure.StageExit) bool {
+			return e.Stage == Witnessing.Name && e.Index > s.Counts[i-1].Index && e.Index < c.Index
+		}
+		if c.Ballot == ballot && counted && !c.At.Before(since) && slices.ContainsFunc(s.Exits, isWitnessed) {
+			return true
+		}
+		counted = counted || c.Ballot == ballot
+	}
+	return false
 }
 
 const codeAnnulled = "election.annulled"

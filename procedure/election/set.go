@@ -49,7 +49,7 @@ type condition struct {
 }
 
 var noticeConditions = map[string]condition{
-	"assembly":       {label: "由居民会议推选选举委员会时"},
+	"assembly":       {"由居民会议推选选举委员会时", func(f Facts) bool { return f.Chooser != Representatives }},
 	"delegates":      {"同时推选居民代表时", func(f Facts) bool { return f.Delegates > 0 }},
 	"delegates_list": {"同时推选居民代表时", func(f Facts) bool { return f.Chosen > 0 }},
 	"households":     {"每户派代表选举时", func(f Facts) bool { return f.Mode == rules.HouseholdReps }},

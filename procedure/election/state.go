@@ -52,9 +52,8 @@ type State struct {
 	voting   bool   // true from a count until another election day is set
 	called   bool   // another ballot was announced since the latest one was opened
 	counting bool   // a ballot is open, or open again
-	// decided is true if a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
-	// latest ballot, which can be counted again.
-	decided, decidedEarlier bool
+	// decided is true if a ballot was valid: whatever follows is about the seats that it left open.
+	decided bool
 	// dayAnswer is the last answer that has set or moved the day of a ballot.
 	dayAnswer procedure.TaskAnswer
 }
@@ -73,7 +72,6 @@ func Fold(events []procedure.Event) (s State, err error) {
 }
 
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
-	lastBallot := s.LastCount().Ballot
 	if err := s.State.Apply(m, payload); err != nil {
 		return err
 	}
@@ -90,10 +88,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 			s.rollTypedOn = calendar.DateOf(m.Typed)
 		}
 	case procedure.Counted:
-		if p.Ballot != lastBallot {
-			s.decidedEarlier = s.decided
-		}
-		s.last, s.decided = lastTally(s.State), s.decidedEarlier || p.State == rules.ElectionValid
+		s.last = lastTally(s.State)
+		s.decided = slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.State == rules.ElectionValid })
 		s.voting, s.counting = true, false
 		s.leavers, s.offList = nil, nil
 	}

@@ -14,6 +14,10 @@ func corrections() procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Stages: []string{Approve.Name}},
 			},
 			{
+				Trigger: procedure.Trigger{Fields: []string{"people"}, Once: needsNewDisplay},
+				Rework:  &procedure.Rework{Notices: []string{NoticeCandidates}},
+			},
+			{
 				Trigger: procedure.Trigger{Facts: []string{"valid", "elected", "confirm", "tied"}, Once: procedure.OncePassed(Assembly.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
 			},
@@ -22,13 +26,20 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: []string{"community"}},
 				Why:     "办件已经记在这个社区名下", Basis: newBasis("本平台设定：一件换届只属于一个党组织", "D"),
-				Instead: "请撤销这件办件（不能撤销的，请运行监控终止），为正确的社区重新发起",
+				Instead: "请为正确的社区重新发起。这一件还没有办结的，请撤销它；不能撤销的，请运行监控终止",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OncePassed(Assembly.Name)},
 				Why:     "党员大会已经选举", Basis: newBasis(law+"：候选人的资格在选举以前审查", "X"),
-				Instead: "对当选人的资格有疑问的，由街道党工委在「批准」环节不予批准",
+				Instead: "请街道党工委向漏掉的部门查询。书记、副书记不合格而还没有批准的，在「批准」环节不予批准；其他情形由街道党工委在本平台以外处理",
 			},
 		},
 	}
+}
+
+// needsNewDisplay reports whether the correction adds a candidate after the names were displayed, and before the members have met.
+func needsNewDisplay(p procedure.Progress) bool {
+	was, _ := Parse(p.Form) // both forms have been checked
+	is, _ := Parse(p.Corrected)
+	return len(is.People) > len(was.People) && procedure.OncePosted(NoticeCandidates)(p) && !p.HasPassed(Assembly.Name)
 }

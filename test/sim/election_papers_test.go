@@ -206,7 +206,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilElected()
 		e.paper("filing", "", "主任 | 主甲")
-		e.refused(e.try(e.street, "review", "recount", nil), "election.no_recount", "选举结果申诉")
+		e.refused(e.try(e.street, "review", "recount", nil), "election.no_recount", "更正计票单")
 		complaint := e.complain(nil)
 		require.Contains(t, string(e.street.Get("/cases/"+e.Number).Body), "还没有处理决定")
 		e.to("2026-11-23")

@@ -111,6 +111,9 @@ func (e *electionRun) named(row Object, nameField, numberField string, p *electo
 }
 
 func (e *electionRun) place(t *Turn) {
+	if t.Skip { // it is published, and open for changes
+		return
+	}
 	w, f := e.W, e.form()
 	if len(f.Stations) == 0 {
 		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", pollingStations(w, f.Mode, f.Voters)
@@ -136,7 +139,7 @@ func (e *electionRun) place(t *Turn) {
 func (e *electionRun) proxies(t *Turn) {
 	const maxProxies = 3
 	w := e.W
-	if e.scenario["no proxies"] { // nobody looks at the task
+	if t.Skip || e.scenario["no proxies"] { // nobody looks at the task
 		t.Skip = true
 		return
 	}

@@ -243,14 +243,14 @@ func (e *scriptedElection) untilOneSeatIsOpen() {
 	e.vote(850, votes)
 }
 
-// closePolls lets the time pass until the polls of the last ballot close, and returns its number.
+// closePolls lets the time pass until the polls of the last ballot have closed, and returns its number.
 func (e *scriptedElection) closePolls() int {
-	var board struct{ Ballots []pollBallot }
-	e.W.Auditor.Get("/elections/" + e.Number).Into(&board)
-	if closes := board.Ballots[len(board.Ballots)-1].Closes; closes.After(e.W.Now()) {
-		e.W.Advance(closes)
+	ballots := e.board().Ballots
+	last := ballots[len(ballots)-1]
+	if last.Polling {
+		e.W.Advance(last.Closes)
 	}
-	return len(board.Ballots)
+	return last.N
 }
 
 // sheet has two people enter the votes of a station for the last ballot. Candidates who are not named have none.

@@ -80,7 +80,7 @@ func driveRuling(c *Case) Driver {
 	answer := func(t *Turn) {
 		rare.steer(t)
 		switch {
-		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "annul") && refused:
+		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "reseat"), strings.HasPrefix(t.Task.Stage, "annul") && refused:
 			t.Answer = procedure.Abandon
 		case strings.HasPrefix(t.Task.Stage, "annul"):
 			t.Form["scope"], t.Form["offices"], t.Form["reason"] = Pick(w, []string{"whole", "offices"}), []string{"chair"}, "经查属实"

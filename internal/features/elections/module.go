@@ -47,7 +47,7 @@ func New(d Deps) (module.Module, Reads) {
 		},
 	}).Module()
 	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
-	m.Activities = []any{counts, rolls, newPostponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	m.Activities = []any{counts, rolls, newPostponementActivities(d), newOrderActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
@@ -56,7 +56,7 @@ func New(d Deps) (module.Module, Reads) {
 
 func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
 	return &count.Activities{
-		Store: s, Filed: d.Filed.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
+		Store: s, Filed: d.Filed.Filed, Events: d.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
 		Voters: func(ctx context.Context, number string) (int64, error) {
 			roll, err := s.Electorate(ctx, number)
 			if !roll.Settled {

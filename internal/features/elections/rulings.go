@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/postponement"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -24,6 +25,16 @@ func newPostponementActivities(d Deps) *postponement.Activities {
 			return d.Cases.Amend(ctx, cases.Amendment{Key: key, By: by, Case: m.Case, Stage: m.Stage, Form: form, Reason: m.Reason})
 		},
 	}
+}
+
+// newOrderActivities returns the activity of a complaint, which reopens a ballot by correcting its election.
+func newOrderActivities(d Deps) *count.Orders {
+	reopen := func(ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string) error {
+		// After a refusal the order stays open: it keeps the result from being filed, or is carried out on paper.
+		_, err := d.Cases.ReopenBallot(ctx, cases.OrderedRecount{Key: key, By: by, Case: number, Ballot: ballot, Reason: reason})
+		return err
+	}
+	return &count.Orders{Cases: d.Filed, Reopen: reopen}
 }
 
 // TermEnds returns the last day of the term of a community's committee, or zero if it is unknown.

@@ -166,7 +166,9 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 			asked.Day = first
 		}
 		count := s.Valid[len(s.Valid)-1]
-		last = change{count.At, func(c *Committee) { c.applyResult(f, asked, count.Tally) }}
+		tally := *count.Tally
+		tally.Result = rulings.Reseat(tally.Result)
+		last = change{count.At, func(c *Committee) { c.applyResult(f, asked, &tally) }}
 	case f.Kind == Departure && !s.ChangePublished.IsZero():
 		last = change{s.ChangePublished, func(c *Committee) { c.applyDeparture(asked) }}
 	}

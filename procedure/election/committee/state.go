@@ -15,7 +15,7 @@ type State struct {
 	// Reviewed is true if the street's review of the result has ended, and Certified that it has put the result on file.
 	Reviewed, Certified bool
 	RollPublished       bool
-	// Valid are the counts of the valid ballots, with their names.
+	// Valid are the standing counts of the valid ballots, with their names.
 	Valid []electing.Count
 	// ChangePublished is when the notice was posted that a member has left; zero: it was not.
 	ChangePublished time.Time
@@ -24,6 +24,11 @@ type State struct {
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, s.applyEvent)
+	for _, c := range s.Standing() {
+		if c.Tally != nil && c.Tally.Result.State == rules.ElectionValid {
+			s.Valid = append(s.Valid, c)
+		}
+	}
 	return s, err
 }
 
@@ -32,10 +37,6 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 		return err
 	}
 	switch p := payload.(type) {
-	case procedure.Counted:
-		if c := s.LastCount(); c.Tally != nil && c.Tally.Result.State == rules.ElectionValid {
-			s.Valid = append(s.Valid, c)
-		}
 	case procedure.Left:
 		if p.Stage == election.Review.Name {
 			s.Reviewed, s.Certified = true, p.Answer == procedure.Agree

@@ -72,3 +72,15 @@ func CommunityOf(raw []byte) string {
 	}
 	return f.Community
 }
+
+// Recount is the answer that has a ballot counted again: of the authority that decides a complaint, or of the street on its order.
+const Recount procedure.Answer = "recount"
+
+// The codes of the notices that a ballot is counted again, and that the later ballots are void because its result has changed.
+const (
+	NoticeReopened = "reopened"
+	NoticeSetAside = "set_aside"
+)
+
+// ReviewStage is the name of the stage in which the street files the result of an election (备案).
+const ReviewStage = "review"

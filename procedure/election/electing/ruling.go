@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // The procedures that rule on an election. Each is a case of its own, so it can follow an election that has closed.
@@ -26,6 +28,7 @@ const (
 	NoticeDecided   = "complaint_decided"
 	NoticeAnnulled  = "annulled"
 	NoticePostponed = "postponed"
+	NoticeReseated  = "reseated"
 )
 
 // RecountStage begins the names of the stages in which a complaint waits for a recount.
@@ -60,12 +63,21 @@ type Ruling struct {
 	Unseated []string      `json:"unseated,omitempty" doc:"winners who have lost their seats"`
 	Until    calendar.Date `json:"-"` // the approved end of the term
 
+	Reseated    []Reseat       `json:"-"` // the seats that a recount after the filing has given to their true winners
+	Ballot      int            `json:"-"` // that a complaint is about; 0: it names none
 	Kind        procedure.Kind `json:"-"`
 	Communities []string       `json:"-"`
 	Election    string         `json:"-"` // empty for a postponement
 	From        Step           `json:"-"`
 	At          time.Time      `json:"-"` // of the decision; zero: there is none
 	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
+}
+
+// Reseat gives the seat of a person who was announced as elected to the person whom a recount shows to be elected.
+type Reseat struct {
+	Announced string `json:"announced"`
+	Winner    string `json:"winner"`
+	Votes     int64  `json:"votes"` // of the winner, by the recount
 }
 
 // ReadRuling derives a ruling from its case.
@@ -75,12 +87,14 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 		Communities, Winners []string
 		Scope                Scope
 		From                 Step
+		Ballot               int
+		Reseated             []Reseat
 		Until                calendar.Date
 	}
 	if err := json.Unmarshal(f.Form, &form); err != nil {
 		return Ruling{}, fmt.Errorf("the form of %s: %w", f.Number, err)
 	}
-	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities}
+	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities, Ballot: form.Ballot}
 	if form.Community != "" {
 		r.Communities = []string{form.Community}
 	}
@@ -92,6 +106,8 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 				r.At, r.Scope, r.Unseated, r.From = m.At, form.Scope, form.Winners, form.From
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
+			case NoticeReseated:
+				r.At, r.Reseated = m.At, form.Reseated
 			case NoticeDecided:
 				r.At = m.At
 			}
@@ -117,6 +133,9 @@ func (r Ruling) sentence() string {
 		return "这次选举已于" + on + "认定无效，不产生当选人，须重新选举。"
 	case r.Scope != "":
 		return strings.Join(r.Unseated, "、") + "的当选已于" + on + "认定无效，缺额重新选举；其他人的当选有效。"
+	case len(r.Reseated) > 0:
+		seats := procedure.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
+		return "经重新清点，当选人已于" + on + "更正：" + strings.Join(seats, "；") + "。"
 	case !r.Until.IsZero():
 		return "换届经批准延期，现任居民委员会的任期延长到" + r.Until.Long() + "。"
 	case !r.At.IsZero():
@@ -159,6 +178,28 @@ func (rs Rulings) Void() bool {
 // Unseats reports whether one of the rulings has voided the election of the named winner, or the whole election.
 func (rs Rulings) Unseats(name string) bool {
 	return rs.Void() || slices.ContainsFunc(rs, func(r Ruling) bool { return HasName(r.Unseated, name) })
+}
+
+// TrueWinner returns who holds the seat for which the named person was announced, after the recounts of the rulings.
+func (rs Rulings) TrueWinner(announced string) string {
+	for _, r := range rs {
+		if i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return identity.SameName(s.Announced, announced) }); i >= 0 {
+			announced = r.Reseated[i].Winner
+		}
+	}
+	return announced
+}
+
+// Reseat returns a copy of a result in which every winner is replaced by TrueWinner. The votes stay as they were announced.
+func (rs Rulings) Reseat(result rules.ElectionResult) rules.ElectionResult {
+	result.Seated, result.Offices = slices.Clone(result.Seated), slices.Clone(result.Offices)
+	for i, s := range result.Seated {
+		result.Seated[i].Name = rs.TrueWinner(s.Name)
+	}
+	for i, o := range result.Offices {
+		result.Offices[i].Elected = procedure.Map(o.Elected, rs.TrueWinner)
+	}
+	return result
 }
 
 // Postponed returns the postponement that was approved last, or the zero value.

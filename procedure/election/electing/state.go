@@ -1,6 +1,7 @@
 package electing
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -15,6 +16,8 @@ type State struct {
 	Started time.Time
 	// Counts are the results that the witness has confirmed, in order. A ballot that was counted again has several.
 	Counts []Count
+	// Reopened is the ballot that is being counted again after its result was announced; 0: none.
+	Reopened int
 }
 
 // Count is a BallotCounted event.
@@ -30,7 +33,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 	return s, err
 }
 
-// Apply records a Started or Counted event in the state, and ignores the others. It is a callback for procedure.History.Fold.
+// Apply records the start, the counts and the reopening of ballots in the state. It is a callback for procedure.History.Fold.
 func (s *State) Apply(m procedure.Moment, payload any) error {
 	switch p := payload.(type) {
 	case procedure.Started:
@@ -44,7 +47,15 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 			}
 			c.Tally.fillLegacyVoidEffect()
 		}
-		s.Counts = append(s.Counts, c)
+		s.Counts, s.Reopened = append(s.Counts, c), 0
+	case procedure.Left:
+		if p.Answer == Recount {
+			s.Reopened = s.LastCount().Ballot
+		}
+	}
+	var made procedure.Corrected
+	if m.Type == procedure.CaseCorrected && json.Unmarshal(m.Data, &made) == nil && made.Ballot != 0 {
+		s.Reopened = made.Ballot
 	}
 	return nil
 }
@@ -55,6 +66,22 @@ func (s State) LastCount() Count {
 		return Count{}
 	}
 	return s.Counts[len(s.Counts)-1]
+}
+
+// Standing returns the latest count of each ballot, in order. A ballot that is counted again replaces the later ones too, until their
+// results are announced again. A ballot that is being counted again has no count.
+func (s State) Standing() (counts []Count) {
+	dropFrom := func(ballot int) {
+		counts = slices.DeleteFunc(counts, func(c Count) bool { return c.Ballot >= ballot })
+	}
+	for _, c := range s.Counts {
+		dropFrom(c.Ballot)
+		counts = append(counts, c)
+	}
+	if s.Reopened != 0 {
+		dropFrom(s.Reopened)
+	}
+	return counts
 }
 
 // SinceCount returns the state with only those entries and exits of stages that follow the last count.
@@ -119,4 +146,18 @@ func (s State) passedBefore(index int, stages []string) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+// IsOnFile reports whether the street has filed the result of an election (备案).
+func (s State) IsOnFile() bool { return s.LastExit(procedure.Agree, ReviewStage).Stage != "" }
+
+// OrderedBallot returns the ballot that a complaint has counted again: the one that it names, or else the last before the order.
+func (s State) OrderedBallot(r Ruling) int {
+	last := 0
+	for _, c := range s.Counts {
+		if r.Recount.IsZero() || !c.At.After(r.Recount) {
+			last = c.Ballot
+		}
+	}
+	return cmp.Or(r.Ballot, last)
 }

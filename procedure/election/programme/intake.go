@@ -66,6 +66,11 @@ func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r, election.Intake(r), party.Intake(r)}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check), File: procedure.FileParsed(procedure.Decode[Form], i.File),
+		Corrections: procedure.CorrectionRules{Finals: []procedure.Final{{
+			Trigger: procedure.Trigger{Fields: []string{"parts", "communities", "term", "day", "chooser", "party_term", "party_day", "party_seats"}},
+			Why:     "各社区的选举已经分别立案", Basis: election.PlatformBasis("部署以后，以各社区的办件为准"),
+			Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
+		}}},
 	}
 }
 

@@ -26,6 +26,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		StepRules: procedure.StepRules{Fields: []string{"next", "hours"}}, // another ballot has its own
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
+		Corrections: corrections(Hooks(r)), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 	}
 }
 

@@ -24,7 +24,7 @@ type Vote struct {
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
 	s.State, err = electing.Fold(events)
-	for _, c := range s.Counts {
+	for _, c := range s.Standing() {
 		if c.Tally == nil {
 			continue
 		}

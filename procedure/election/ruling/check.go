@@ -65,6 +65,7 @@ func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 	if !complains {
 		return nil
 	}
+	k.checkBallot(*held)
 	if k.Received.IsZero() || k.Received.After(k.today) || k.Received.Before(held.Announced) {
 		k.Block("ruling.received", "received", "请填写哪天收到：不早于公布结果的%s，不晚于今天", held.Announced.Long())
 		return nil

@@ -21,13 +21,15 @@ type Form struct {
 	Points    string `json:"points"`
 
 	// Of a complaint. By and Phone are private.
-	Round         string        `json:"round,omitempty"`   // first, or Appeal
-	Appeals       string        `json:"appeals,omitempty"` // number of the complaint whose decision is reviewed
-	By            string        `json:"by,omitempty"`
-	Phone         string        `json:"phone,omitempty"`
-	Received      calendar.Date `json:"received,omitzero"`
-	Accused       []string      `json:"accused,omitempty"`
-	AgainstStreet bool          `json:"against_street,omitempty"`
+	Round         string            `json:"round,omitempty"`   // first, or Appeal
+	Appeals       string            `json:"appeals,omitempty"` // number of the complaint whose decision is reviewed
+	By            string            `json:"by,omitempty"`
+	Phone         string            `json:"phone,omitempty"`
+	Received      calendar.Date     `json:"received,omitzero"`
+	Accused       []string          `json:"accused,omitempty"`
+	AgainstStreet bool              `json:"against_street,omitempty"`
+	Ballot        int               `json:"ballot,omitempty"` // that a recount reopens; 0: the last one at that time
+	Reseated      []electing.Reseat `json:"reseated,omitempty"`
 
 	// Of the annulment. Winners and From are derived where the scope and the ground decide them.
 	Scope   electing.Scope `json:"scope,omitempty"`
@@ -143,15 +145,22 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 
 // ComplaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
 func (f Facts) ComplaintNotice(outcome string, figures map[string]int64) procedure.Posted {
-	title, received := "申诉处理结果公告", "结果的书面申诉"
+	title := "申诉处理结果公告"
 	decision := fmt.Sprintf("经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", outcome, figures[AppealFigure])
 	if f.Appeal {
-		title, received = "申诉复核结果公告", "申诉处理决定的复核申请"
+		title = "申诉复核结果公告"
 		decision = "经复核，" + outcome + "。"
 	}
-	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host,
-		Text: f.Received.Long() + "收到对" + f.Name + received + "。" + decision}
+	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
 	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
+}
+
+// receiptSentence says when the complaint or the request for its review was received.
+func (f Facts) receiptSentence() string {
+	if f.Appeal {
+		return f.Received.Long() + "收到对" + f.Name + "申诉处理决定的复核申请。"
+	}
+	return f.Received.Long() + "收到对" + f.Name + "结果的书面申诉。"
 }
 
 // Outcome returns the Chinese clause for an answer that ends a complaint, or "" if the answer does not end it.
@@ -167,6 +176,8 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 		return "反映的问题属实，不影响选举结果"
 	case stage == l.Recount.Name && a == procedure.Keep:
 		return "选票已经重新清点，以最后公布的选举结果为准"
+	case stage == l.Reseat.Name && a == procedure.Submit:
+		return "申诉成立，当选人已经按重新清点的结果更正"
 	case stage == l.Annul.Name && a == procedure.Submit:
 		return "申诉成立，" + f.Finding()
 	}
@@ -177,6 +188,9 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
 	if stage == f.Level().Annul.Name && a == procedure.Submit {
 		all = append(all, f.AnnulmentNotice())
+	}
+	if stage == f.Level().Reseat.Name && a == procedure.Submit {
+		all = append(all, f.reseatingNotice())
 	}
 	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() {
 		all = append(all, f.ComplaintNotice(outcome, figures))
@@ -189,9 +203,12 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	return f.Notices(stage, answer, on.Figures)
 }
 
-// WriteNotice returns the reason and the unseated winners for the notice of an annulment, and nothing for other notices.
+// WriteNotice returns the reason and the unseated winners for the notice of an annulment, or the true winners after a recount.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
+	if n.What == electing.NoticeReseated {
+		return procedure.Content{Body: f.reseatingRows()}, err
+	}
 	if err != nil || n.What != electing.NoticeAnnulled {
 		return procedure.Content{}, err
 	}
@@ -201,5 +218,6 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (
 
 // Suppose tells a forecast which answers are unknown: what will be declared void, and the day of the new vote.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
-	return procedure.Supposed{Unknown: slices.Contains([]string{Street.Annul.Name, District.Annul.Name, Repeat.Name}, s.Stage)}, nil
+	unknown := []string{Street.Reseat.Name, District.Reseat.Name, Street.Annul.Name, District.Annul.Name, Repeat.Name}
+	return procedure.Supposed{Unknown: slices.Contains(unknown, s.Stage)}, nil
 }

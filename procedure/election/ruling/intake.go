@@ -30,6 +30,7 @@ func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Inherit: i.Inherit, Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 	}
 }
 
@@ -43,6 +44,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	switch who.Stage {
 	case "":
 		err = k.checkFiling(ctx, i.definition().Kind == electing.Complaint)
+	case Street.Reseat.Name, District.Reseat.Name:
+		err = k.checkReseating(ctx)
 	case Repeat.Name:
 		err = k.checkRepeatDay(ctx)
 	default:

@@ -84,6 +84,8 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(procedure.Decode[Request], i.Check), File: procedure.FileParsed(procedure.Decode[Request], i.File),
 		RefusedAnswers: i.RefusedAnswers, Announce: procedure.AnnounceParsed(Postponing.announce), WriteNotice: i.WriteNotice,
+		Corrections: postponementCorrections(),
+		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted { return p.Notice() }),
 	}
 }
 

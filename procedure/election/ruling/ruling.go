@@ -40,7 +40,7 @@ const (
 )
 
 // Level holds the stages of the authority that decides: the street or the district.
-type Level struct{ Decide, Recount, Annul procedure.Stage }
+type Level struct{ Decide, Recount, Reseat, Annul procedure.Stage }
 
 // The levels.
 var (
@@ -70,6 +70,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
 		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
 		Options: []procedure.Option{unchanged,
+			forward(Reseat, "已经备案的当选人有误，按清点的结果更正", "更正当选人", "接着写明谁当选，公布以后才生效"),
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
 	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
 		NoEarlierDay: true,
@@ -81,7 +82,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
 			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
 		}}
-	return Level{decide, recount, annul}
+	return Level{decide, recount, newReseatStage(seat, suffix, prefix), annul}
 }
 
 // Repeat sets the day on which a void election is held again.
@@ -104,7 +105,8 @@ func Complaints() procedure.Procedure {
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
 	p.Prepare, p.Decides = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}, []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
-	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Annul, District.Annul, Repeat}
+	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat,
+		Street.Annul, District.Annul, Repeat}
 	p.Schema, p.UI = complaintSchema, complaintUI
 	return p
 }

@@ -205,7 +205,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 			return empty, err
 		}
 	}
-	if p.announced, err = s.loadConfirmedResults(ctx, kind, c.Number); err != nil {
+	if p.announced, err = s.loadConfirmedResults(ctx, c.Number); err != nil {
 		return empty, err
 	}
 	p.findings, p.row.Line = p.plan.Findings, days.Line

@@ -104,7 +104,8 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		if len(confirmed) == 0 {
 			continue
 		}
-		r := confirmed[len(confirmed)-1].Result
+		r := new(*confirmed[len(confirmed)-1].Result)
+		r.Result = rulings.About(c.Number).Reseat(r.Result)
 		for _, o := range r.Result.Offices {
 			if o.Office == rules.Recalled {
 				for _, name := range o.Elected {

@@ -21,6 +21,8 @@ import (
 // Counting stores the counts of paper ballots.
 type Counting interface {
 	count.Reader
+	// AllBallots returns the ballots of a case in order, with those that do not stand.
+	AllBallots(ctx context.Context, number string) ([]count.Ballot, error)
 	// LastBallots returns the voting progress of many cases. Cases without a ballot are omitted.
 	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
 	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
@@ -84,21 +86,23 @@ type ElectionRights struct {
 
 // ElectionBallot is one round of voting.
 type ElectionBallot struct {
-	N        int                    `json:"n"`
-	Title    string                 `json:"title"`
-	Day      string                 `json:"day"`
-	Voters   int64                  `json:"voters" doc:"on the roll"`
-	Contests []ContestView          `json:"contests"`
-	Sheets   []CountSheetView       `json:"sheets" doc:"one for each polling station"`
-	Quorum   QuorumView             `json:"quorum"`
-	Outcome  BallotOutcome          `json:"outcome"`
-	Result   *CountedView           `json:"result,omitempty"`
-	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
-	Readings []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
-	Repeated []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
-	Closes   time.Time              `json:"closes,omitzero" doc:"when the polls close, if the published hours say so"`
-	Polling  bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
-	Recount  *RecountView           `json:"recount,omitempty"`
+	N           int                    `json:"n"`
+	Title       string                 `json:"title"`
+	Day         string                 `json:"day"`
+	Voters      int64                  `json:"voters" doc:"on the roll"`
+	Contests    []ContestView          `json:"contests"`
+	Sheets      []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	Quorum      QuorumView             `json:"quorum"`
+	Outcome     BallotOutcome          `json:"outcome"`
+	Result      *CountedView           `json:"result,omitempty"`
+	Came        *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
+	Readings    []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
+	Repeated    []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
+	Closes      time.Time              `json:"closes,omitzero" doc:"when the polls close, if the published hours say so"`
+	Polling     bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
+	Recount     *RecountView           `json:"recount,omitempty"`
+	ClosedEarly *EnteredBy             `json:"closed_early,omitempty" doc:"who has recorded that everybody had voted before that time"`
+	MayCorrect  bool                   `json:"may_correct,omitempty" doc:"the session may propose a correction that names this ballot"`
 }
 
 // ContestView is an office on the ballot paper.
@@ -246,6 +250,10 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			return nil, err
 		}
 	}
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, in.Number, electing.Fold)
+	if err != nil {
+		return nil, err
+	}
 	for _, ballot := range ballots {
 		sheets, err := s.Counting.CountSheets(ctx, in.Number, ballot.N)
 		if err != nil {
@@ -259,6 +267,10 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		addStationDecisions(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil
 		view.Recount = recountView(ballot)
+		view.MayCorrect = enters && checkReopening(state, b.Rulings, ballot.N) == nil
+		if c := ballot.ClosedEarly; c != nil {
+			view.ClosedEarly = &EnteredBy{c.Name, c.At}
+		}
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
 				return nil, err

@@ -99,8 +99,32 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	boardTemplate.Send(g, s.Logger, http.StatusOK, newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now())))
+	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
+	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
+		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
+			return err
+		}
+	}
+	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
 	return nil
+}
+
+// readPollingRows returns the polling hours and places from the form. After a correction, the notice that announced them is outdated.
+func (s *Service) readPollingRows(ctx context.Context, kase record.Case) ([]blocks.Row, error) {
+	form, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.Hooks[kase.Kind].Record(form, events)
+	rows := []blocks.Row{{Head: "投票时间", Text: r.Hours}}
+	for _, p := range r.Places {
+		rows = append(rows, blocks.Row{Head: p.Name, Text: p.Address})
+	}
+	return rows, err
 }
 
 // nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.

@@ -8,7 +8,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/elections/count"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -66,7 +65,7 @@ type confirmedResults struct {
 
 // loadConfirmedResults returns the ballots whose results the witness has confirmed, and whether a further ballot has begun.
 // It asks the event log, because a result is stored before it is confirmed and logged only afterwards.
-func (s *Service) loadConfirmedResults(ctx context.Context, kind procedure.Procedure, number string) (a confirmedResults, err error) {
+func (s *Service) loadConfirmedResults(ctx context.Context, number string) (a confirmedResults, err error) {
 	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return a, err
@@ -75,16 +74,12 @@ func (s *Service) loadConfirmedResults(ctx context.Context, kind procedure.Proce
 	if err != nil {
 		return a, err
 	}
-	last := state.LastCount().Ballot
-	witnessing := slices.ContainsFunc(state.SinceCount().Entries, func(e procedure.StageEntry) bool {
-		stage, _ := kind.Stage(e.Stage)
-		return len(stage.Confirms) > 0
-	})
-	ballots, err := s.Counting.ElectionBallots(ctx, number)
-	if witnessing && len(ballots) == last { // the ballot that was announced is counted again
-		last--
+	last := 0
+	for _, c := range state.Standing() {
+		last = c.Ballot
 	}
-	a.underWay = len(ballots) > last
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	a.underWay = len(ballots) > 0 && ballots[len(ballots)-1].N > last
 	a.ballots = slices.DeleteFunc(ballots, func(b count.Ballot) bool { return b.Result == nil || b.N > last })
 	return a, err
 }

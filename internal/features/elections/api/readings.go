@@ -110,7 +110,7 @@ func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 
 // archiveReadings adds one file to a for each entry of the case's count sheets. Figures that the user may not see are left out.
 func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *cases.Archive) error {
-	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	ballots, err := s.Counting.AllBallots(ctx, kase.Number)
 	if err != nil {
 		return err
 	}

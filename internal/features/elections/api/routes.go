@@ -41,6 +41,8 @@ func (s *Service) routes() []rest.Route {
 			Described("count 是一个投票站的计票单。投票结束以前不受理。不可能的数字被拒，并说明哪一条；有疑点的须带 explanation。两人一致以后不能再改。"),
 		rest.Put("/elections/{number}/ballots/{ballot}/recount", "chooseRecount", access.Enters, "选择重新清点的投票站", rest.Once(s.chooseRecount)).
 			Described("「监票」答复 object 以前调用：只有这些投票站重新录入，其余的保留。没有选择的，全部重新录入。"),
+		rest.Put("/elections/{number}/ballots/{ballot}/close", "closePolls", access.Enters, "登记投票结束", rest.Once(s.closePollsEarly)).
+			Described("名单上的每个人都投过票的，登记以后不必等到公布的时间就可以录入计票单。"),
 		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的社区有多少人领票", rest.Bind(s.getLiveTurnout)),
 		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民", rest.Bind(s.searchTableVoters)),
 		rest.Put("/elections/{number}/ballots/{ballot}/voters/{no}", "handOut", access.Enters, "登记领票", rest.Once(s.recordHandout)),

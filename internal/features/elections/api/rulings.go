@@ -22,21 +22,30 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 	return shown
 }
 
-// applyRulings removes the winners whom a ruling has unseated, keeping their votes, and updates b's outcome and result text.
+// applyRulings removes or replaces the winners whom a ruling has unseated, keeping their votes, and updates b's outcome and text.
 func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	v := b.Result
 	if v == nil {
 		return
 	}
 	b.Outcome = b.Outcome.afterRulings(rulings)
+	for i, s := range v.Seated {
+		v.Seated[i].Name = rulings.TrueWinner(s.Name)
+	}
 	v.Seated = slices.DeleteFunc(v.Seated, func(s SeatView) bool { return rulings.Unseats(s.Name) })
 	for _, o := range v.Offices {
+		var winners []string
+		for _, p := range o.Votes {
+			if p.Elected {
+				winners = append(winners, rulings.TrueWinner(p.Name))
+			}
+		}
 		for i, p := range o.Votes {
-			o.Votes[i].Elected = p.Elected && !rulings.Unseats(p.Name)
+			o.Votes[i].Elected = slices.Contains(winners, p.Name) && !rulings.Unseats(p.Name)
 		}
 	}
 	for _, r := range rulings {
-		if r.Scope != "" {
+		if r.Scope != "" || len(r.Reseated) > 0 {
 			v.Text += procedure.FullStop(r.Text)
 		}
 	}

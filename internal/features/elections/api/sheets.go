@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/url"
@@ -138,15 +139,60 @@ func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	if len(ballots) > 0 {
-		if err := ballots[len(ballots)-1].CheckPollsClosed(s.Clock.Now()); err != nil {
-			return err
-		}
+	if len(ballots) == 0 {
+		return count.Ready(ctx, s.Counting, number)
 	}
-	return count.Ready(ctx, s.Counting, number)
+	last, now := ballots[len(ballots)-1], s.Clock.Now()
+	sheets, err := s.Counting.CountSheets(ctx, number, last.N)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(last.CheckPollsClosed(now), last.CheckReady(sheets), last.CheckEarlyClose(sheets, now))
 }
 
 var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
+
+// requireCountActor returns the actor as which the user works on the count, or the refusal: for the wrong role, or for recusal.
+func (s *Service) requireCountActor(ctx context.Context, kase record.Case) (procedure.Actor, error) {
+	by, enters, err := s.findCountActor(ctx, kase)
+	if err != nil {
+		return by, err
+	}
+	if !enters {
+		return by, errNotCounting
+	}
+	return by, s.checkRecusal(ctx, kase, electing.OnSheets)
+}
+
+// CloseInput is the report that everybody has voted.
+type CloseInput struct {
+	Issued int64 `json:"issued" minimum:"1" doc:"ballot papers that all stations together have issued"`
+}
+
+type closeInput struct {
+	BallotPath
+	Body CloseInput
+}
+
+// closePollsEarly records that everybody has voted, so that the sheets can be entered before the announced hour.
+func (s *Service) closePollsEarly(ctx context.Context, in *closeInput) (*rest.Done, error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, err := s.requireCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	came, err := s.Electorates.Came(ctx, []string{in.Number})
+	if err != nil {
+		return nil, err
+	}
+	closing := count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}
+	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
+		return b.CloseEarly(closing, in.Body.Issued, int64(came[in.Number][in.Ballot]))
+	})
+}
 
 // enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
 // entries come from two people.
@@ -155,14 +201,11 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	by, enters, err := s.findCountActor(ctx, kase)
+	by, err := s.requireCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
-	if !enters {
-		return nil, errNotCounting
-	}
-	if err := s.checkRecusal(ctx, kase, electing.OnSheets); err != nil {
+	if err := s.checkNotHeldBack(ctx, in.BallotPath); err != nil {
 		return nil, err
 	}
 	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)

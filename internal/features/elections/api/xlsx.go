@@ -81,6 +81,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Strea
 				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
 			}
 			if b.Result != nil {
+				b.Result.Result = rulings.About(c.Number).Reseat(b.Result.Result)
 				view := newBallotView(b, p.announced, nil, "", false)
 				view.Result.markVoided(ballots)
 				view.applyRulings(rulings.About(c.Number))

@@ -18,8 +18,9 @@ import (
 type Activities struct {
 	Store Store
 	// Filed returns a case with its current application.
-	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
-	Hooks map[procedure.Kind]electing.Hooks
+	Filed  func(ctx context.Context, number string) (*procedure.Filed, error)
+	Events procedure.EventReader
+	Hooks  map[procedure.Kind]electing.Hooks
 	// Voters returns the number of voters on an election's settled roll. It is 0 if there is no roll; the application
 	// then gives the number.
 	Voters func(ctx context.Context, number string) (int64, error)
@@ -78,7 +79,7 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if err != nil {
 		return err
 	}
-	if len(ballots) >= o.N {
+	if len(ballots) > 0 && ballots[len(ballots)-1].N >= o.N {
 		return nil // a repeated call
 	}
 	e, stations, err := c.loadElection(ctx, o.Number, o.Figures)

@@ -15,6 +15,7 @@ import (
 
 // polling is one election in memory: its store, and the list of candidates that its form would give.
 type polling struct {
+	Store    // the methods of corrections, which these tests do not call
 	t        *testing.T
 	list     rules.Election
 	stations []electing.Station

@@ -60,6 +60,14 @@ type Ballot struct {
 	// Unreturned is the value of UnreturnedFigure, or 0 for a case that was filed without it.
 	Unreturned int64     `json:"unreturned,omitempty"`
 	Recounts   []Recount `json:"recounts,omitempty"`
+	// ClosedEarly is set if everybody has voted before Closes.
+	ClosedEarly *EarlyClose `json:"closed_early,omitempty"`
+	// Reopened is set once a correction has had its sheets entered again.
+	Reopened *Reopening `json:"reopened,omitempty"`
+	// Skips is how many of the ballots after it are held back or set aside: see Standing.
+	Skips int `json:"skips,omitempty"`
+	// Spellings has the corrected names of candidates, by the spelling that its sheets may have.
+	Spellings map[string]string `json:"spellings,omitempty"`
 }
 
 // Contests returns the offices and candidates on the ballot paper.
@@ -137,7 +145,7 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 	s.Kept = false
 	switch {
 	case s.Agreed():
-		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由两人核对一致，不能更改。有疑问的，由监票人要求重新清点。", s.Station)
+		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由两人核对一致，不能更改。有疑问的，由监票人要求重新清点；结果已经公布的，请点「更正计票单」。", s.Station)
 	case s.First == nil || s.First.By == e.By:
 		s.First = &e
 	case s.Second == nil || s.Second.By == e.By:
@@ -280,7 +288,7 @@ func (b Ballot) CheckReady(sheets []Sheet) error {
 
 // Next builds the following ballot of the given kind, without its day. For Tied and Second, b must have a result.
 func (b Ballot) Next(kind Kind) Ballot {
-	next := Ballot{N: b.N + 1, Kind: kind, Election: b.Election, Stations: b.Stations}
+	next := Ballot{N: b.nextNumber(), Kind: kind, Election: b.Election, Stations: b.Stations}
 	switch kind {
 	case Again:
 		next.Tie = b.Tie
@@ -296,7 +304,7 @@ func (b Ballot) Next(kind Kind) Ballot {
 
 // Reader reads counts.
 type Reader interface {
-	// ElectionBallots returns the ballots of a case, in order.
+	// ElectionBallots returns the ballots of a case that stand, in order: see Standing.
 	ElectionBallots(ctx context.Context, number string) ([]Ballot, error)
 	// CountSheets returns the sheets of a ballot, by station.
 	CountSheets(ctx context.Context, number string, n int) ([]Sheet, error)
@@ -305,6 +313,8 @@ type Reader interface {
 // Store persists counts.
 type Store interface {
 	Reader
+	// AllBallots returns the ballots of a case in order, with those that do not stand.
+	AllBallots(ctx context.Context, number string) ([]Ballot, error)
 	// OpenBallot adds a ballot. It is idempotent.
 	OpenBallot(ctx context.Context, number string, b Ballot) error
 	// CancelBallot deletes a ballot unless a ballot paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
@@ -315,6 +325,8 @@ type Store interface {
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
 	// AddIncident applies a decision about stations. stations are those of the form. It is idempotent.
 	AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error
+	// ChangeBallot runs f while a ballot is locked, and saves what f changed of it.
+	ChangeBallot(ctx context.Context, number string, n int, f func(*Ballot) error) error
 	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. It is idempotent.
 	ReopenSheets(ctx context.Context, number string, n, round int) error
 }

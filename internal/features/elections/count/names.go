@@ -26,6 +26,11 @@ func (b Ballot) knownSpellings() spellings {
 	for _, pair := range b.Election.Relatives {
 		known.respellAll(pair[:])
 	}
+	for wrong, right := range b.Spellings {
+		if key := identity.FoldName(wrong); known[key] == "" {
+			known[key] = right
+		}
+	}
 	return known
 }
 

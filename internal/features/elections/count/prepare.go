@@ -14,7 +14,7 @@ func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electin
 	if len(former) > 0 {
 		last = former[len(former)-1]
 	}
-	b := Ballot{N: len(former) + 1, Kind: kind, Election: list, Stations: stations}
+	b := Ballot{N: last.nextNumber(), Kind: kind, Election: list, Stations: stations}
 	switch {
 	case kind == Recall, kind == First && !last.Election.Second:
 	case last.Result == nil:

@@ -84,16 +84,16 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		c.Seats += contest.Seats
 	}
 	for i, a := range all {
-		if i+1 == len(all) || all[i+1].Ballot != a.Ballot {
+		if !slices.ContainsFunc(all[i+1:], func(later confirmedResult) bool { return later.Ballot == a.Ballot }) {
 			c.Ballots = append(c.Ballots, a.summary()+strings.Join(a.result.Incidents, ""))
 		}
 	}
 	last := all[len(all)-1]
 	for i, seat := range last.winners() {
-		if rulings.Unseats(seat.Name) { // the others keep their numbers
+		if rulings.Unseats(rulings.TrueWinner(seat.Name)) { // the others keep their numbers
 			continue
 		}
-		m := e.describeWinner(all, seat)
+		m := e.describeTrueWinner(all, seat, rulings)
 		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
 		c.Members = append(c.Members, m)
 	}
@@ -132,6 +132,22 @@ func formatYearsInChinese(n int64) string {
 func (a confirmedResult) summary() string {
 	state := map[rules.ElectionState]string{rules.ElectionValid: "有效", rules.ElectionTooFew: "参加的人数不够，不成立", rules.ElectionVoid: "无效"}[a.State]
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
+}
+
+// describeTrueWinner is describeWinner for whoever holds a seat after the recounts of rulings, with the recounted votes.
+func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, rulings electing.Rulings) Elected {
+	all = slices.Clone(all)
+	for i, a := range all {
+		all[i].result.Result = rulings.Reseat(a.result.Result)
+	}
+	seat.Name = rulings.TrueWinner(seat.Name)
+	m := e.describeWinner(all, seat)
+	for _, r := range rulings {
+		if i := slices.IndexFunc(r.Reseated, func(s electing.Reseat) bool { return s.Winner == seat.Name }); i >= 0 {
+			m.Votes = r.Reseated[i].Votes
+		}
+	}
+	return m
 }
 
 // describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among the results in all.

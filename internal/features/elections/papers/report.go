@@ -264,7 +264,7 @@ func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Ruli
 
 func describeAnnulments(rulings electing.Rulings) (sentences []string) {
 	for _, r := range rulings {
-		if r.Scope != "" {
+		if r.Scope != "" || len(r.Reseated) > 0 {
 			sentences = append(sentences, r.Text)
 		}
 	}

@@ -57,8 +57,14 @@ func ballotNotFound(number string, n int) error {
 	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
 }
 
-// ElectionBallots returns the ballots of a case, in order.
+// ElectionBallots returns the ballots of a case that stand, in order.
 func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ballot, error) {
+	all, err := r.AllBallots(ctx, number)
+	return count.Standing(all), err
+}
+
+// AllBallots returns the ballots of a case in order, with those that a recount holds back or has set aside.
+func (r *Reader) AllBallots(ctx context.Context, number string) ([]count.Ballot, error) {
 	return db.List(r.db.Read(ctx).Where("case_number = ?", number).Order("n"), "the ballots", ballotRow.ballot)
 }
 
@@ -84,15 +90,13 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, n").Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read the last ballots: %w", err)
 		}
-		for i, row := range rows {
-			if i+1 < len(rows) && rows[i+1].CaseNumber == row.CaseNumber {
-				continue // not the last one
-			}
+		for _, row := range rows {
 			b, err := row.ballot()
 			if err != nil {
 				return nil, err
 			}
-			all[row.CaseNumber] = count.Held{Ballot: b}
+			standing := count.Standing([]count.Ballot{all[row.CaseNumber].Ballot, b})
+			all[row.CaseNumber] = count.Held{Ballot: standing[len(standing)-1]}
 		}
 		var sheets []sheetRow
 		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error; err != nil {

@@ -9,6 +9,7 @@ import { shortDay } from "../../lib/dates";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
 import { BallotResult } from "./BallotResult";
+import { CorrectSheets } from "./CorrectSheets";
 import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
@@ -132,6 +133,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}
+      {b.may_correct && <CorrectSheets number={board.case.number} ballot={b} />}
       <BallotPapers number={board.case.number} ballot={b.n} />
       <CountReadings ballot={b} />
     </section>

@@ -1,0 +1,103 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Count sheets are no fields of a form, and nobody overtypes them. A correction names their ballot instead, and the case goes back to
+// its count.
+
+// Recounts is what a module with paper ballots knows about correcting their count sheets.
+type Recounts interface {
+	// RecountProposer returns the actor as which the user may propose that, or the refusal.
+	RecountProposer(ctx context.Context, c record.Case) (procedure.Actor, error)
+	// RecountConfirmer returns the post that must confirm it for a ballot, or why that ballot cannot be reopened now.
+	RecountConfirmer(ctx context.Context, c record.Case, ballot int) (procedure.Confirmer, error)
+}
+
+// assessRecountRequest checks that the user may have the ballot of a request counted again, and returns what follows from that.
+func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
+	recounts := s.extension(past.proc).Recounts
+	if recounts == nil || len(in.Values) > 0 {
+		return impact{}, procedure.Invalidf("correction.ballot", "只有选举和罢免的计票单可以这样更正，并且不能同时更正别的栏目。")
+	}
+	by, err := recounts.RecountProposer(ctx, past.Case)
+	if err != nil {
+		return impact{}, err
+	}
+	return s.assessRecount(ctx, past, in.Ballot, by)
+}
+
+// assessRecount returns what follows when by has the count sheets of a ballot entered again.
+func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, by procedure.Actor) (impact, error) {
+	confirmer, err := s.extension(past.proc).Recounts.RecountConfirmer(ctx, past.Case, ballot)
+	if err != nil {
+		return impact{}, err
+	}
+	a := assessment{Service: s, casePast: past}
+	a.by, a.wanted, a.impact.form, a.amended = by, past.form, past.form, procedure.Amended{Title: past.Case.Title}
+	a.Ballot, a.Titles, a.Fields = ballot, []string{fmt.Sprintf("第 %d 次投票的计票单", ballot)}, []string{}
+	a.Base, a.Since, a.Rework = past.Case.Seq, past.Case.Seq, &procedure.Rework{}
+	confirmer.Holder, err = a.findAvailable(ctx, confirmer.Holder)
+	a.Confirmers = []procedure.Confirmer{confirmer}
+	return a.impact, err
+}
+
+// OrderedRecount is the order of an authority to count a ballot again. It needs no confirmation.
+type OrderedRecount struct {
+	Key    string // idempotency key; no request can use it
+	By     procedure.Actor
+	Case   string
+	Ballot int
+	Reason string
+}
+
+// ReopenBallot carries out an order as a correction in the name of o.By. refused is the message of a refusal; err is an internal error.
+func (s *Service) ReopenBallot(ctx context.Context, o OrderedRecount) (refused string, err error) {
+	return splitRefusal(s.correctByOrder(ctx, o))
+}
+
+func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
+	who, err := s.principalInActorPost(ctx, o.By)
+	if err != nil {
+		return err
+	}
+	ctx = access.NewContext(ctx, who)
+	m, err := s.loadForReading(ctx, o.Case)
+	if err != nil {
+		return err
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return err
+	}
+	impact, err := s.assessRecount(ctx, past, o.Ballot, o.By)
+	if err != nil {
+		return err
+	}
+	impact.Confirmers = nil
+	a := Prepared{Case: m.Case, Input: input{Opinion: o.Reason}, Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By}}
+	impact.addTo(&a)
+	return requireDone(s.storeAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
+}
+
+// correctedFieldsOf returns what the event that proposes or makes a correction is about.
+func correctedFieldsOf(e procedure.Event) (c procedure.CorrectedFields) {
+	_ = json.Unmarshal(e.Data, &c) // the store refuses an unreadable payload
+	return c
+}
+
+// describeRecount returns the one change of a correction that names a ballot, and nothing for another correction.
+func describeRecount(c procedure.CorrectedFields) []procedure.ChangedValue {
+	if c.Ballot == 0 {
+		return nil
+	}
+	return []procedure.ChangedValue{{Field: "ballot", Title: c.Titles[0], Was: "已经公布的数字", Now: "由两人重新录入，监票人确认"}}
+}

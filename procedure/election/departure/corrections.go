@@ -1,0 +1,31 @@
+package departure
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+)
+
+// corrections returns what follows when a value of a departure is corrected. All its stages are one section.
+func corrections() procedure.CorrectionRules {
+	verifying := func(p procedure.Progress) bool { return p.IsStageOpen(Change.Name) }
+	return procedure.CorrectionRules{
+		Sections: [][]string{{Adopt.Name, Verify.Name, Change.Name}},
+		Consequences: []procedure.Consequence{
+			{Trigger: procedure.Trigger{Facts: []string{"cause", "body", "eligible", "present", "yes"}, Once: changesPath}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Facts: []string{"doubt"}, Once: verifying}, Rework: &procedure.Rework{}},
+		},
+		Finals: []procedure.Final{{
+			Trigger: procedure.Trigger{Fields: []string{"community"}},
+			Why:     "办件已经记在这个社区名下", Basis: election.PlatformBasis("一件职务终止只属于一个社区"), Instead: election.WrongCase,
+		}},
+	}
+}
+
+// changesPath reports whether the correction changes who decides, or what the meeting has decided.
+func changesPath(p procedure.Progress) bool {
+	path := func(raw []byte) [3]bool {
+		f, _ := Parse(raw) // both forms have been checked
+		return [3]bool{f.Cause == Resignation, f.Valid(), f.Adopted()}
+	}
+	return path(p.Form) != path(p.Corrected)
+}

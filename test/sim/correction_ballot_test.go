@@ -1,0 +1,201 @@
+package sim
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// proposeRecount has by propose that the sheets of a ballot are entered again.
+func (e *scriptedElection) proposeRecount(by *Actor, ballot int) *Response {
+	defer e.W.Observe()
+	return by.Post("/cases/"+e.Number+"/corrections", Object{"ballot": ballot, "reason": "两人都抄错了一行。"})
+}
+
+// recounts is proposeRecount with its confirmation.
+func (e *scriptedElection) recounts(by *Actor, ballot int) {
+	e.t.Helper()
+	e.proposeRecount(by, ballot).Must()
+	confirmCorrection(e.Case)
+}
+
+// winnersBut returns the votes of the scripted winners, with other votes for one person.
+func winnersBut(name string, votes int) map[string]int {
+	all := maps.Clone(scriptedWinners)
+	all[name] = votes
+	return all
+}
+
+// untilSecondBallot enters 委乙's votes as too few, and plays to the morning of the second ballot.
+func (e *scriptedElection) untilSecondBallot() {
+	e.untilOneSeatIsOpen()
+	e.submit("arrange", Object{"next": "2026-11-24"})
+	e.to("2026-11-24")
+}
+
+func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.refused(e.proposeRecount(e.organiser, 1), "count.ballot", "还没有公布结果")
+		e.vote(850, scriptedWinners)
+		e.refused(e.proposeRecount(e.director, 1), "count.forbidden", "选举委员会")
+		require.True(t, e.board().Ballots[0].MayCorrect)
+
+		e.proposeRecount(e.street, 1).Must()
+		require.False(t, sendAnswer(e.Case, procedure.ConfirmationStage, procedure.Agree, reply{by: e.street}).OK(), "a second person confirms")
+		e.refused(e.try(e.street, "review", "agree", nil), "correction.holds", "计票单")
+		confirmCorrection(e.Case)
+		require.Equal(t, []string{"count"}, e.openStages())
+		require.False(t, e.try(e.organiser, "count", "submit", nil).OK(), "the old sheets do not count")
+		e.W.loseEngine()
+		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
+
+		requireWords(t, e.lastNotice("选举结果"), "主乙 600", "已经重新清点。本公告代替")
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
+		e.refused(e.proposeRecount(e.organiser, 1), "correction.final", "选举结果申诉")
+	})
+}
+
+func TestAnUnusedLaterBallotIsCancelledByARecount(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilSecondBallot()
+
+		e.recounts(e.organiser, 1)
+		e.vote(850, scriptedWinners)
+
+		require.Len(t, e.board().Ballots, 1)
+		require.Contains(t, e.seated(), "委乙")
+		require.Equal(t, []string{"review"}, e.openStages())
+	})
+}
+
+func TestAUsedLaterBallotStandsIfTheRecountChangesNoOutcome(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilSecondBallot()
+		e.vote(700, map[string]int{"委丙": 400, "委乙": 300})
+
+		e.recounts(e.organiser, 1)
+		require.Len(t, e.board().Ballots, 1, "the second ballot is held back")
+		e.vote(850, winnersBut("委乙", 410))
+
+		require.Len(t, e.board().Ballots, 2)
+		e.do(e.street, "review", "agree", nil)
+		require.True(t, e.sits("委丙"))
+	})
+}
+
+func TestAUsedLaterBallotIsSetAsideInPublicIfTheOutcomeChanges(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilSecondBallot()
+		e.vote(700, map[string]int{"委丙": 400, "委乙": 300})
+
+		e.recounts(e.organiser, 1)
+		e.vote(850, winnersBut("委甲", 300))
+
+		require.Contains(t, e.lastNotice("投票作废公告"), "第 2 次投票作废")
+		e.W.loseEngine()
+		e.submit("arrange", Object{"next": "2026-11-26"})
+		e.to("2026-11-26")
+		require.Equal(t, 3, e.board().Ballots[1].N)
+		e.vote(700, map[string]int{"委甲": 400})
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("certificates", "", "委甲：", "委乙："), "委丙")
+		require.False(t, e.sits("委丙"))
+	})
+}
+
+func TestAnOrderedRecountReopensItsBallot(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilOneSeatIsOpen()
+		e.submit("arrange", Object{"next": "2026-11-24"})
+
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+
+		e.to("2026-11-24")
+		require.Len(t, e.board().Ballots, 1, "the second ballot does not open")
+		e.vote(850, scriptedWinners)
+		e.do(e.street, "review", "agree", nil)
+		require.True(t, e.sits("委乙"))
+	})
+}
+
+func TestNoLaterCountPassesForAnOrderedRecount(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilSecondBallot()
+		correct(e.Case, e.street, Object{"term": 8}).Must() // while it is pending, the order cannot reopen the ballot
+		e.complain(Object{"ballot": 1}).do(e.street, "decide", "recount", nil)
+		confirmCorrection(e.Case)
+		e.vote(700, map[string]int{"委丙": 400, "委乙": 300})
+
+		e.refused(e.try(e.street, "review", "agree", nil), "election.recount_ordered", "第 1 次投票")
+		e.refused(e.try(e.street, "review", "recount", nil), "election.recount_ordered", "第 1 次投票")
+
+		e.recounts(e.organiser, 1)
+		e.vote(850, scriptedWinners)
+		e.do(e.street, "review", "agree", nil)
+		require.Equal(t, []bool{true, false}, []bool{e.sits("委乙"), e.sits("委丙")})
+	})
+}
+
+func TestAfterTheFilingAComplaintSeatsTheTrueWinner(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilClosed()
+		complaint := e.complain(Object{"ballot": 1})
+		complaint.do(e.street, "decide", "recount", nil)
+		complaint.do(e.street, "recount", "reseat", nil)
+		reseat := func(winner string, votes int) *Response {
+			form := Object{"reseated": []Object{{"announced": "主甲", "winner": winner, "votes": votes}}}
+			return sendAnswer(complaint.Case, "reseat", procedure.Submit, reply{by: e.street, form: form, attach: true})
+		}
+		e.refused(reseat("副乙", 600), "ruling.reseated", "主任一栏没有副乙")
+		e.refused(reseat("主乙", 300), "ruling.reseated", "至少要 426 票")
+
+		reseat("主乙", 600).Must()
+
+		require.Contains(t, complaint.lastNotice("当选人更正公告"), "主乙得 600 票，当选")
+		require.NotContains(t, e.paper("certificates", "", "主乙：", "您于2026年11月22日当选"), "主甲")
+		require.Contains(t, e.seated(), "主乙")
+		require.Equal(t, []any{5, true, false}, []any{e.sitting(), e.sits("主乙"), e.sits("主甲")})
+	})
+}
+
+func TestTheSheetsOfARecallAreEnteredAgain(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.callRecall("2026-12-06")
+		e.to("2026-12-06")
+		e.vote(800, map[string]int{"委甲": 600})
+		require.Equal(t, []string{"change"}, e.openStages())
+
+		e.recounts(e.organiser, 1)
+		e.vote(800, map[string]int{"委甲": 60})
+
+		require.Equal(t, procedure.Rejected, e.Case.Case.State)
+		require.True(t, e.sits("委甲"))
+	})
+}
+
+func TestPollsCloseEarlyOnceEverybodyHasVoted(t *testing.T) {
+	for name, issued := range map[string]int{"as reported": 1000, "the sheets show otherwise": 850} {
+		t.Run(name, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				closePolls := func(by *Actor, issued int) *Response {
+					return by.Do("PUT", "/elections/"+e.Number+"/ballots/1/close", Object{"issued": issued})
+				}
+				e.untilPoll("一站")
+				e.refused(closePolls(e.organiser, 999), "count.polling", "每个人都投过票")
+				e.refused(closePolls(e.director, 1000), "count.forbidden", "选举委员会")
+
+				closePolls(e.organiser, 1000).Must()
+
+				e.sheet("一站", issued, issued, scriptedWinners)
+				require.True(t, e.W.Now().Before(e.board().Ballots[0].Closes))
+				require.Equal(t, issued == 1000, e.try(e.organiser, "count", "submit", nil).OK())
+			})
+		})
+	}
+}

@@ -1,0 +1,285 @@
+package sim
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/procedure"
+)
+
+// corrects has by correct some values, and everybody who is asked confirm that.
+func (e *scriptedElection) corrects(by *Actor, values Object) {
+	e.t.Helper()
+	r := correct(e.Case, by, values)
+	require.True(e.t, r.OK(), "%s", r)
+	confirmCorrection(e.Case)
+}
+
+// isFinal expects a correction to be refused as final, with a remedy in some words.
+func (e *scriptedElection) isFinal(by *Actor, values Object, remedy string) {
+	e.t.Helper()
+	e.refused(correct(e.Case, by, values), "correction.final", remedy)
+}
+
+func (e *scriptedElection) lastCorrectionNotice() string { return e.lastNotice("更正公告：") }
+
+// renamed returns the scripted nominees, of whom one has another name.
+func renamed(was, is string) []Object {
+	people := scriptedPeople(scriptedNames...)
+	people[slices.Index(scriptedNames, was)]["name"] = is
+	return people
+}
+
+func TestElectionDayIsCorrectedUntilAPeriodIsAnnounced(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.file("election", Object{"community": scriptedCommunity, "term": 7, "day": "2026-12-22", "chooser": "assembly"})
+		due := e.open("audit").Due
+
+		e.corrects(e.street, Object{"day": "2026-11-22", "chooser": "representatives"})
+
+		requireWords(t, e.lastCorrectionNotice(), "2026年12月22日", "2026年11月22日")
+		require.Equal(t, []string{"audit"}, e.openStages(), "representatives need no notice of an assembly")
+		require.NotEqual(t, due, e.open("audit").Due)
+		e.untilMethod()
+		e.method()
+		e.isFinal(e.street, Object{"day": "2026-11-21"}, "变更选举日")
+		e.move("2026-11-29").Must()
+	})
+}
+
+func TestOrganiserAndMethodAreCorrectedWithTheirNotices(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		organisers := Object{"organisers": []string{e.organiser.Name, "选一", "选丙"}}
+		require.Equal(t, []procedure.Role{procedure.StreetOffice}, confirmingRoles(previewCorrection(e.Case, e.director, organisers)))
+
+		e.corrects(e.director, organisers)
+		requireWords(t, e.lastCorrectionNotice(), "选乙", "选一")
+
+		e.corrects(e.organiser, Object{"delegates": 30})
+		require.Contains(t, noticeTexts(e.Case, "delegates")[0], "30")
+	})
+}
+
+func TestMoreSeatsAfterTheFinalListBringAFurtherNomination(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+
+		e.corrects(e.organiser, Object{"members": 4})
+
+		e.renominate("委丁")
+		e.place("一站")
+		e.to("2026-11-22")
+		members := e.board().Ballots[0].Contests[2]
+		require.Equal(t, []any{int64(4), 5}, []any{members.Seats, len(members.Candidates)})
+		e.isFinal(e.organiser, Object{"members": 3}, "认定选举无效")
+	})
+}
+
+func TestFewerSeatsBringAPreselectionAndMoreTakeItAway(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilNomination()
+		e.corrects(e.organiser, Object{"members": 5})
+		e.untilFinal(scriptedPeople(append(slices.Clone(scriptedNames), "委丁", "委己", "委庚")...))
+		require.Equal(t, []string{"final"}, e.openStages())
+
+		e.corrects(e.organiser, Object{"members": 3})
+		require.Equal(t, []string{"preselection"}, e.openStages())
+
+		e.corrects(e.organiser, Object{"members": 5})
+		require.Equal(t, []string{"final"}, e.openStages())
+	})
+}
+
+func TestSwappedPreselectionVotesPutTheRightPersonOnTheBallot(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		votes := func(second, third int) []Object {
+			return []Object{
+				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": second}, {"name": "主丙", "votes": third}, {"name": "主丁", "votes": 10},
+			}
+		}
+		retyped := func(second, third int) Object {
+			rows := e.Form()["pre_votes"].([]any)
+			for _, row := range rows {
+				row := row.(map[string]any)
+				row["votes"] = votes(second, third)[slices.Index([]any{"主甲", "主乙", "主丙", "主丁"}, row["name"])]["votes"]
+			}
+			return Object{"pre_votes": rows}
+		}
+		e.untilNomination()
+		e.untilFinal(scriptedPeople(append(slices.Clone(scriptedNames), "主丙", "主丁")...))
+		e.preselect()
+
+		e.corrects(e.organiser, retyped(140, 290))
+
+		e.to("2026-11-22")
+		require.Equal(t, []string{"主甲", "主丙"}, e.board().Ballots[0].Contests[0].Candidates)
+		e.isFinal(e.organiser, retyped(290, 140), "认定选举无效")
+	})
+}
+
+func TestAMisspeltWinnerIsCertifiedAndSitsUnderTheRightName(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilElected()
+
+		e.corrects(e.organiser, Object{"people": renamed("主甲", "主佳")})
+
+		require.Contains(t, e.seated(), "主佳")
+		requireWords(t, e.lastCorrectionNotice(), "主甲 600", "主佳 600")
+		e.leaves("late_leave", "withdrawn", "副甲").Must() // the sheets, which have the wrong spelling, are counted again
+		require.Contains(t, e.seated(), "主佳")
+		e.leaves("late_leave", "reinstated", "副甲").Must()
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("certificates", "", "主佳："), "主甲")
+		require.Equal(t, []bool{true, false}, []bool{e.sits("主佳"), e.sits("主甲")})
+	})
+}
+
+func TestTheWrongNameInAVoidElectionIsCorrectedAndTheResultRevised(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilElected()
+		e.do(e.street, "review", "object", nil)
+		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
+
+		e.corrects(e.street, Object{"barred": []string{"副甲"}})
+
+		require.ElementsMatch(t, []string{"主甲", "委甲", "委乙", "委戊"}, e.seated())
+		e.submit("arrange", Object{"next": "2026-11-22"})
+		require.Equal(t, []string{"副乙"}, e.board().Ballots[1].Contests[0].Candidates)
+		e.isFinal(e.street, Object{"barred": []string{"主甲"}}, "更正计票单")
+		e.recounts(e.organiser, 1)
+		e.corrects(e.street, Object{"barred": []string{"主甲"}})
+		e.vote(850, scriptedWinners)
+		require.ElementsMatch(t, []string{"副甲", "委甲", "委乙", "委戊"}, e.seated())
+	})
+}
+
+func TestTheWrongMemberOfADepartureIsCorrected(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.file("departure", Object{"community": scriptedCommunity, "name": "委甲", "cause": "resignation", "day": "2026-11-22", "proof": "证明", "serving": 5})
+		e.corrects(e.street, Object{"cause": "death"})
+		e.do(e.street, "verify", "agree", nil)
+		e.do(e.street, "change", "publish", nil)
+
+		e.corrects(e.street, Object{"name": "委乙"})
+
+		requireWords(t, e.lastCorrectionNotice(), "委甲", "委乙")
+		require.Equal(t, []bool{true, false}, []bool{e.sits("委甲"), e.sits("委乙")})
+	})
+}
+
+func TestPlacesAndProxiesStayOpenUntilTheirLastDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		proxies := []Object{{"voter": "张一", "agent": "张二"}, {"voter": "李一", "agent": "李二"}, {"voter": "王一", "agent": "王二"}}
+		e.untilPlace()
+		e.place("一站")
+		e.submit("proxies", Object{"proxies": proxies[:1]})
+		e.to("2026-11-17")
+		e.submit("place", Object{"hours": "8:00 至 17:00"})
+		e.to("2026-11-19")
+		require.NotContains(t, e.openStages(), "place")
+
+		e.submit("proxies", Object{"proxies": proxies[:2]})
+
+		requireWords(t, e.lastNotice("委托投票"), "张一", "李一")
+		e.paper("proxy_cards", "", "李二")
+		e.to("2026-11-22")
+		require.Equal(t, []string{"count"}, e.openStages())
+		e.isFinal(e.organiser, Object{"proxies": proxies}, "本人投票")
+	})
+}
+
+func TestAddressAndHoursAreCorrectedOnTheBoardAndTheBallot(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.isFinal(e.organiser, Object{"hours": "8:00 至 12:00"}, "登记投票结束")
+
+		e.corrects(e.organiser, Object{"hours": "8:00 至 20:00", "stations": []Object{{"name": "一站", "place": "第二小学"}}})
+
+		require.Equal(t, 20, e.board().Ballots[0].Closes.In(e.W.Today().Start().Location()).Hour())
+		page := string(e.W.Stranger("居民").Get("/" + urlpath.Public + e.Number).Body)
+		require.Less(t, strings.Index(page, "第二小学"), strings.Index(page, "更正公告"), "the table on top has the right address")
+	})
+}
+
+func TestTheNumberOfVotersIsCorrectedWhileTheBallotIsCounted(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		votes := evenVotes(300, fiveWinners...)
+		e.untilPoll("一站")
+		e.vote(400, votes)
+		require.Equal(t, []string{"new_day"}, e.openStages())
+		e.isFinal(e.organiser, Object{"voters": 500}, "更正计票单")
+
+		e.recounts(e.organiser, 1)
+		e.corrects(e.organiser, Object{"voters": 500})
+		e.vote(400, votes)
+
+		require.Equal(t, []string{"review"}, e.openStages())
+		require.Len(t, e.seated(), 5)
+	})
+}
+
+// callRecall files the recall of 委甲, and has its vote called for a day.
+func (e *scriptedElection) callRecall(day string) {
+	e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "people": []Object{{"name": "委甲", "office": "member"}},
+		"serving": 5, "reasons": "不履行职责", "by": "all_voters", "signed": 300, "all": 1000})
+	e.do(e.street, "check", "accept", nil)
+	e.do(e.street, "defence", "submit", Object{})
+	e.do(e.director, "call", "submit", Object{"mode": "all_voters", "voters": 1000, "day": day, "hours": "8:00 至 18:00",
+		"stations": []Object{{"name": "一站", "place": "服务中心"}}})
+}
+
+func TestTheDayAndTheMemberOfARecallAreCorrected(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.callRecall("2026-12-26")
+		e.isFinal(e.director, Object{"day": "2026-11-26"}, "通知期限")
+		e.corrects(e.street, Object{"people": []Object{{"name": "委乙", "office": "member"}}})
+		e.do(e.street, "defence", "submit", Object{"defence": "委乙的申辩"})
+		e.do(e.director, "call", "submit", Object{})
+
+		e.corrects(e.director, Object{"day": "2026-12-06"})
+
+		e.to("2026-12-06")
+		require.Equal(t, []string{"委乙"}, e.board().Ballots[0].Contests[0].Candidates)
+	})
+}
+
+func TestARulingIsCorrectedUntilTheElectionIsRepeated(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		void := e.another(e.street, "election-void", e.about(nil))
+		void.do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"委甲"}, "reason": "贿选"})
+
+		void.corrects(e.street, Object{"winners": []string{"委乙"}})
+
+		require.Equal(t, []bool{true, false}, []bool{e.sits("委甲"), e.sits("委乙")})
+		void.isFinal(e.street, Object{"scope": "whole"}, "另行发起")
+
+		e.to("2026-11-25")
+		complaint := e.complain(nil)
+		due := complaint.open("decide").Due
+		complaint.corrects(e.street, Object{"received": "2026-11-23"})
+		require.NotEqual(t, due, complaint.open("decide").Due)
+	})
+}
+
+func TestAPartyCandidateWhoWasLeftOutIsDisplayedToo(t *testing.T) {
+	story(t, func(w *World) {
+		p := fileScriptedParty(w)
+		p.nominate()
+		sendAnswer(p.Case, "approve", procedure.Agree, reply{}).Must()
+		stepTo(p.Case, "meeting")
+
+		correct(p.Case, p.secretary, Object{"people": append(slices.Clone(partyCandidates), "赵五")}).Must()
+		confirmCorrection(p.Case)
+
+		require.Contains(t, noticeTexts(p.Case, "candidates")[1], "赵五")
+		require.Empty(t, openStageNames(p.Case), "the members meet after the new display")
+	})
+}

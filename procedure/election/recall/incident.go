@@ -9,13 +9,15 @@ import (
 )
 
 // incidentStages adapts an election's station incident stages to a recall: it recuses the members to be recalled, and removes
-// WaitNextBallot from the stages during which an incident can be decided.
+// the waits that only an election has from the stages during which an incident can be decided.
 func incidentStages() []procedure.Stage {
 	stages := election.IncidentStages()
 	for i, s := range stages {
 		if s.Amends != nil {
 			amends := *s.Amends
-			amends.During = slices.DeleteFunc(slices.Clone(amends.During), func(name string) bool { return name == election.WaitNextBallot })
+			amends.During = slices.DeleteFunc(slices.Clone(amends.During), func(name string) bool {
+				return name == election.WaitNextBallot || name == election.WaitPlace
+			})
 			s.Amends = &amends
 		}
 		stages[i] = committee.WithRecusal(s)

@@ -117,13 +117,15 @@ func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) 
 }
 
 // correctableFields returns the fields that some entry could have brought, in the order of their entries, without the hidden ones.
+// A field that is filled in for each unit or period is corrected in its table.
 func (p casePast) correctableFields(hidden []string) []CorrectableField {
 	titles, _ := p.proc.Fields()
 	fields := []CorrectableField{}
 	seqs := map[string]int64{}
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
-		if len(entries) == 0 || slices.Contains(hidden, name) {
+		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool { return slices.Contains(t.Fields, name) })
+		if len(entries) == 0 || isColumn || slices.Contains(hidden, name) {
 			continue
 		}
 		own := slices.IndexFunc(entries, func(e entry) bool {

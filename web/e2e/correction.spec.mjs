@@ -1,4 +1,5 @@
 // 更正 in the browser: a slip that nobody has relied on, one that a reviewer confirms from a message, and a field of another post.
+// Also the day of a step that is recorded later.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen } from "./access.mjs";
@@ -32,6 +33,15 @@ async function elect(secretary, number) {
   const session = { form: { secretary: candidates[0] }, files: [await play.paper(secretary)] };
   await play.answer(secretary, number, "session", "submit", session);
   await play.answer(street, number, "approval", "agree");
+}
+
+/** Follows the link of a message to the open task of a stage. */
+async function follow(page, login, number, stage) {
+  const { tasks } = await play.ask(login, "GET", `/cases/${number}`);
+  const task = tasks.find((t) => t.stage === stage && t.state === "open");
+  const [name, value] = (await cookieOf(at.url, login)).split("=");
+  await page.context().addCookies([{ name, value, url: at.url }]);
+  await page.goto(`/cases/${number}?act=${task.id}`);
 }
 
 for (const size of ["wide", "phone"]) {
@@ -114,11 +124,7 @@ for (const size of ["wide", "phone"]) {
       at.visit(
         size,
         async (page) => {
-          const { tasks } = await play.ask(street, "GET", `/cases/${number}`);
-          const task = tasks.find((t) => t.stage === "Correction" && t.state === "open");
-          const [name, value] = (await cookieOf(at.url, street)).split("=");
-          await page.context().addCookies([{ name, value, url: at.url }]);
-          await page.goto(`/cases/${number}?act=${task.id}`);
+          await follow(page, street, number, "Correction");
           await page.locator(".act").getByText("原为 10 → 现为 38").waitFor();
           assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
           await page.locator(".answer", { hasText: "同意更正" }).first().click();
@@ -130,6 +136,32 @@ for (const size of ["wide", "phone"]) {
           await page.getByRole("link", { name: "看更正公告" }).first().click();
           await page.locator(".notice-about").getByRole("link", { name: "看原公告" }).click();
           await page.locator(".notice-about").getByText("已更正").waitFor();
+        },
+        { own: true },
+      ));
+
+    it("records a step with the earlier day on which it was taken", () =>
+      at.visit(
+        size,
+        async (page) => {
+          const { now } = await play.ask("ops.bai", "GET", "/clock");
+          await play.ask("ops.bai", "POST", "/clock/jump", {
+            to: new Date(Date.parse(now) + 86_400_000).toISOString(),
+          });
+          await follow(page, secretary, number, "handover");
+          await page.getByRole("button", { name: "不是今天办的" }).click();
+          assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
+          await page.getByLabel("实际办理日期").fill(now.slice(0, 10));
+          await page.locator(".act-buttons .ant-btn-primary").click();
+          await page.locator("#happened-reason:focus").fill("经办人外出");
+          await seen(page, "correction-day");
+          await page.locator(".act-buttons .ant-btn-primary").click();
+          await page.locator(".act").waitFor({ state: "detached" });
+          await page.goto(`/cases/${number}`);
+          await page.locator(".event-body", { hasText: /实际办理日期.*经办人外出/ }).waitFor();
+
+          await open(page); // the case has ended
+          await page.locator("button.correct-line").first().waitFor();
         },
         { own: true },
       ));

@@ -7,6 +7,12 @@ import type { ActionOffer } from "../api/types";
 import { useIdempotencyKey } from "../api/useIdempotencyKey";
 import { refresh } from "../app/live";
 
+/** The day on which a step was taken, and why it is recorded later. */
+export interface Happened {
+  day: string;
+  reason: string;
+}
+
 /** What a person says with an action, in the words of the API. */
 export interface ActInput {
   opinion?: string;
@@ -28,6 +34,7 @@ export interface ActInput {
   disputed?: string[];
   /** The case that this one is joined to. */
   join?: string;
+  happened?: Happened;
   /** The assistant's answer that this one submits. */
   preparation?: { id: string; version: number };
 }

@@ -2,13 +2,19 @@ import { queryOptions, useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { useEffect, useMemo } from "react";
 import { api, data, dataAs } from "../api/client";
 import { keys } from "../api/keys";
-import type { CaseDetail } from "../api/types";
+import type { ActionOffer, CaseDetail } from "../api/types";
+
+/** An answer that is refused only because its last day has passed can be chosen: its form then asks for the day on which it was taken. */
+const asOffered = (action: ActionOffer) => (action.needs.earlier_only ? { ...action, allowed: true } : action);
 
 /** The query of a case with its tasks, deadlines and actions. */
 export function caseQuery(number: string) {
   return queryOptions({
     queryKey: keys.case(number),
-    queryFn: () => dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+    queryFn: async () => {
+      const detail = await dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } }));
+      return { ...detail, actions: detail.actions.map(asOffered) };
+    },
   });
 }
 

@@ -4,13 +4,14 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { type Preparation, refOf } from "../../api/preparations";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
 import { features } from "../../app/features";
+import { useToday } from "../../app/now";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { CorrectLink } from "../../components/CorrectLink";
 import { Corrections } from "../../components/Corrections";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
-import { type ActInput, useAct } from "../../components/useAct";
+import { type ActInput, type Happened, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
 import { confirmationStage } from "../../lib/stages";
 import { PendingCorrection } from "../correct/PendingCorrection";
@@ -29,6 +30,8 @@ import { CaseSummary } from "./CaseSummary";
 import { AnswerWarnings, CaseWarnings } from "./CaseWarnings";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
+import { EarlierDay } from "./EarlierDay";
+import { earlierDayToSend, missingInDay } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
@@ -93,7 +96,10 @@ export function ActForm({
   const corrects = chosen ? (chosen.needs.form ?? false) : defined && offers.some(takesForm);
   // Whoever decides keeps the case in view, also with an answer that opens the form.
   const decides = !defined && formIsOptional(offers);
-  const correction = useCorrection(detail, task, corrects);
+  const today = useToday();
+  const [typedDay, setTypedDay] = useState<Happened>();
+  const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
+  const correction = useCorrection(detail, task, corrects, happened?.day);
   const opens = chosen?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
@@ -119,6 +125,7 @@ export function ActForm({
             ...(corrects && correction.judged ? blocksOf(correction.findings) : []),
             ...(opens && linked.judged ? blocksOf(linked.findings) : []),
             ...missingIn(chosen, { ...input, opinion }, files.length),
+            ...(preparing ? [] : missingInDay(chosen.needs, typedDay, today)),
           ]
         : [{ field: "answers", text: "请选择办理结果" }],
     [
@@ -132,6 +139,9 @@ export function ActForm({
       input,
       opinion,
       files.length,
+      preparing,
+      typedDay,
+      today,
     ],
   );
 
@@ -145,7 +155,7 @@ export function ActForm({
       return;
     }
     try {
-      await act.mutateAsync({
+      const result = await act.mutateAsync({
         offer: chosen,
         input: {
           ...input,
@@ -155,6 +165,7 @@ export function ActForm({
           also_to: chosen.needs.to?.people ? input.also_to : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
           join: chosen.needs.join ? input.join : undefined,
+          happened,
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },
       });
@@ -162,7 +173,9 @@ export function ActForm({
       forgetOpinions(ownDraft);
       correction.forget();
       linked.forget();
-      message.success(preparing ? `已交${task?.holder.role_name}签发` : `已办理：${chosen.label.replace(/…$/, "")}`);
+      const waits = happened && result?.case?.correction?.task === task?.id;
+      const done = waits ? "已提交，等上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
+      message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
       onDone();
     } catch {
       // The alert below says what happened; the text stays where it is.
@@ -259,6 +272,7 @@ export function ActForm({
       <div className="act-column">
         {isAnswer && <PendingCorrection detail={detail} />}
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {chosen && !preparing && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (
           <Duplicates
@@ -299,6 +313,7 @@ export function ActForm({
             answer={chosen.answer}
             opinion={opinion}
             form={corrects ? correction.sent : undefined}
+            day={happened?.day}
           />
         )}
         {(needs?.attachment || isAnswer || chosen?.action === "complain") && chosen && (

@@ -2,7 +2,7 @@ import type { ActionOffer } from "../../api/types";
 import type { ActInput } from "../../components/useAct";
 
 /** Something that an action still needs: the id of its field, and what to do in a sentence. */
-interface Missing {
+export interface Missing {
   field: string;
   text: string;
 }

@@ -10,9 +10,9 @@ import { useDebounced } from "../../lib/useDebounced";
 
 /**
  * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
- * as a new one is. Of an answer that was refused the server has kept it.
+ * as a new one is. Of an answer that was refused the server has kept it. `day` is the earlier day of the step, if it has one.
  */
-export function useCorrection(detail: CaseDetail, opened: Task | undefined, active: boolean) {
+export function useCorrection(detail: CaseDetail, opened: Task | undefined, active: boolean, day?: string) {
   const { schema } = detail.filing;
   const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
   const at = opened?.stage ?? "";
@@ -54,13 +54,18 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   const checked = changed || asks || Boolean(ui.computed); // only the check tells computed values
   const settled = useDebounced(text, 600);
   const check = useQuery({
-    queryKey: ["correction", task, settled],
+    queryKey: ["correction", task, settled, day],
     enabled: Boolean(task) && checked,
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
       const params = { path: { id: task ?? "" } };
       const ask = (readable: FormData) =>
-        data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: readable } }));
+        data(
+          api.POST("/api/v1/tasks/{id}/check", {
+            params,
+            body: { form: readable, happened: day ? { day } : undefined },
+          }),
+        );
       return { ...(await checkReadable(of, schema, ask)), of };
     },
     placeholderData: (old) => old,

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { CaseDetail, Task } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
-import { moment } from "../../lib/dates";
+import { moment, shortDay } from "../../lib/dates";
 import { samePerson } from "../../lib/names";
 
 /** What everyone said, by stage and round. */
@@ -30,7 +30,10 @@ export function OpinionTab({ detail }: { detail: CaseDetail }) {
                   {t.late ? <span className="tag tag-grey">超期办理</span> : null}
                 </p>
                 {t.opinion && <blockquote className="event-note pre">{t.opinion}</blockquote>}
-                <p className="muted">{t.closed_at ? moment(t.closed_at) : ""}</p>
+                <p className="muted">
+                  {t.closed_at ? moment(t.closed_at) : ""}
+                  {t.happened_on && ` 登记，实际办理日期 ${shortDay(t.happened_on)}`}
+                </p>
               </li>
             ))}
           </ul>

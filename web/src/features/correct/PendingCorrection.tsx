@@ -23,14 +23,17 @@ function Proposal({ detail }: { detail: CaseDetail }) {
   const awaited = detail.tasks
     .filter((t) => t.stage === confirmationStage && isOpen(t))
     .map((t) => postTitle(t.holder));
+  const isDay = Boolean(correction?.task); // an answer waits for the confirmation of its earlier day
+  const title = isDay ? "等待确认的办理日期" : "等待确认的更正";
+  const meanwhile = correction?.holds ? "有的环节要重办，确认以前其他待办暂不能办理。" : "确认以前，内容不变。";
   const withdraw = (proposal: number) =>
     withdrawal.mutateAsync(proposal).then(
-      () => message.success("已撤回更正，内容不变"),
+      () => message.success("已撤回，内容不变"),
       (error) => message.warning(errorMessage(error), 6),
     );
   return (
-    <section className="corrections" aria-label="等待确认的更正">
-      <h3>等待确认的更正</h3>
+    <section className="corrections" aria-label={title}>
+      <h3>{title}</h3>
       <Loaded query={query} rows={2}>
         {({ pending }) =>
           pending && (
@@ -41,12 +44,12 @@ function Proposal({ detail }: { detail: CaseDetail }) {
               {pending.attachments && <FileList files={pending.attachments} />}
               <p className="muted">
                 {pending.by} {moment(pending.at)} 提出{awaited.length > 0 && `，等${awaited.join("、")}确认`}。
-                {correction?.holds ? "有的环节要重办，确认以前其他待办暂不能办理。" : "确认以前，内容不变。"}
+                {isDay ? "确认以后，这一步才算办完。" : meanwhile}
               </p>
               {pending.may_withdraw && (
                 <p>
                   <Button loading={withdrawal.isPending} onClick={() => void withdraw(pending.seq)}>
-                    撤回更正
+                    {isDay ? "撤回，重新办理" : "撤回更正"}
                   </Button>
                 </p>
               )}

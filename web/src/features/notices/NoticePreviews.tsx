@@ -11,11 +11,13 @@ interface Props {
   opinion: string;
   /** The application as it is being filled in. */
   form?: FormData | undefined;
+  /** The day of the step, if it is before today. */
+  day?: string;
 }
 
 /** The notices that an answer publishes, as they will hang. Whoever publishes them reads them first. */
-export function NoticePreviews({ task, answer, opinion, form }: Props) {
-  const text = JSON.stringify({ answer, opinion, form });
+export function NoticePreviews({ task, answer, opinion, form, day }: Props) {
+  const text = JSON.stringify({ answer, opinion, form, happened: day && { day } });
   const [settled, setSettled] = useState(text);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(text), 600);

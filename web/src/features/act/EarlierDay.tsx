@@ -1,0 +1,64 @@
+import { Alert, Button, Input } from "antd";
+import type { ActionOffer } from "../../api/types";
+import { useToday } from "../../app/now";
+import type { Happened } from "../../components/useAct";
+import { shortDay } from "../../lib/dates";
+
+interface Props {
+  offer: ActionOffer;
+  /** Undefined while the control is folded. */
+  value?: Happened;
+  onChange: (value: Happened) => void;
+}
+
+/** The day on which a step was really taken, where that may be before today. It is folded unless the answer needs it. */
+export function EarlierDay({ offer, value, onChange }: Props) {
+  const today = useToday();
+  const { earliest_day: earliest, earlier_only: isNeeded } = offer.needs;
+  const { day = "", reason = "" } = value ?? {};
+  if (!earliest) {
+    return null;
+  }
+  if (!value && !isNeeded) {
+    return (
+      <p>
+        <Button type="link" size="small" onClick={() => onChange({ day, reason })}>
+          不是今天办的？填写实际办理日期
+        </Button>
+      </p>
+    );
+  }
+  return (
+    <>
+      {isNeeded && <Alert type="warning" showIcon title={offer.why_not} />}
+      <div className="field">
+        <label className="field-label" htmlFor="happened-day">
+          实际办理日期{isNeeded ? <span className="must">必须填写</span> : <span className="muted">不填就是今天</span>}
+        </label>
+        {/* The browser's own control, because the phone's task page has no other. */}
+        <Input
+          id="happened-day"
+          type="date"
+          min={earliest}
+          max={today}
+          value={day}
+          onChange={(e) => onChange({ day: e.target.value, reason })}
+        />
+        <p className="muted">最早 {shortDay(earliest)}。登记时已经过了期限的，须由上级确认。</p>
+      </div>
+      {day && day < today && (
+        <div className="field">
+          <label className="field-label" htmlFor="happened-reason">
+            没有及时登记的原因<span className="must">必须填写</span>
+          </label>
+          <Input
+            id="happened-reason"
+            maxLength={200}
+            value={reason}
+            onChange={(e) => onChange({ day, reason: e.target.value })}
+          />
+        </div>
+      )}
+    </>
+  );
+}

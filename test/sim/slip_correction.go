@@ -50,7 +50,7 @@ func (s *slipRun) correctSlip() bool {
 		s.Fatalf("slip.preview", s.number, "the preview finds %v, and the correction → %s", made.preview.Findings, r)
 	}
 	if !r.OK() {
-		s.checkFinal(r, before)
+		s.checkFinal(r, made.preview.Findings[0].Message, before)
 		return false
 	}
 	s.made = made
@@ -99,9 +99,10 @@ func (s *slipRun) checkOthersRefused(path string, body Object) {
 	}
 }
 
-// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect.
-func (s *slipRun) checkFinal(r *Response, before caseState) {
-	_, remedy, _ := strings.Cut(r.Problem.Detail, "。")
+// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's own text,
+// without the sentence about the saved draft that a response adds.
+func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
+	_, remedy, _ := strings.Cut(why, "。")
 	switch now := s.states[s.number]; {
 	case r.Status != http.StatusConflict || r.Problem.Code != "correction.final":
 		s.Fatalf("slip.refused."+r.Problem.Code, s.number, "the true value → %s", r)
@@ -110,7 +111,7 @@ func (s *slipRun) checkFinal(r *Response, before caseState) {
 	case now.Seq != before.Seq || len(listChanges(before.form, now.form)) > 0:
 		s.Fatalf("slip.final.changed", s.number, "the refused correction has changed the case")
 	}
-	s.slip.Verdict, s.slip.Why = Final, r.Problem.Detail
+	s.slip.Verdict, s.slip.Why = Final, why
 }
 
 // confirm has everybody who is asked agree, after the proposer has tried to. It returns who was asked.

@@ -124,7 +124,8 @@ func splitSentences(text string) []string {
 var (
 	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of notices and events.
 	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
-	// daysAndTimes matches what changes when a case goes back.
+	// roundOfStage and daysAndTimes match what changes when a case goes back.
+	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
 	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
 )
 
@@ -137,9 +138,9 @@ type comparison struct {
 func (c comparison) mask(text string) string {
 	text = serialNumbers.ReplaceAllString(text, "#")
 	if c.daysAside {
-		text = daysAndTimes.ReplaceAllString(text, "#")
+		text = daysAndTimes.ReplaceAllString(roundOfStage.ReplaceAllString(text, ""), "#")
 	}
-	return text
+	return strings.ReplaceAll(text, " ", "") // documents set no spaces around figures
 }
 
 // findMissing returns the lines of want that got lacks.

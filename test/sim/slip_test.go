@@ -86,14 +86,12 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 
 func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 	t.Parallel()
-	final := func(detail string) *Response {
-		return &Response{Response: apiclient.Response{Status: http.StatusConflict}, Problem: apiclient.Problem{Code: "correction.final", Detail: detail}}
-	}
+	final := &Response{Response: apiclient.Response{Status: http.StatusConflict}, Problem: apiclient.Problem{Code: "correction.final"}}
 	street := procedure.Holder{Unit: "LH-01", Role: procedure.StreetOffice}
 	for rule, check := range map[string]func(*slipRun){
-		"slip.final.remedy": func(s *slipRun) { s.checkFinal(final("已经交接，不能再更正。"), caseState{}) },
+		"slip.final.remedy": func(s *slipRun) { s.checkFinal(final, "已经交接，不能再更正。", caseState{}) },
 		"slip.final.changed": func(s *slipRun) {
-			s.checkFinal(final("不能再更正。请申诉。"), caseState{form: Object{"term": 1}})
+			s.checkFinal(final, "不能再更正。请申诉。", caseState{form: Object{"term": 1}})
 		},
 		"slip.alone": func(s *slipRun) {
 			s.made.preview.Notices = []cases.CorrectionNoticePreview{{}}

@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 
@@ -19,6 +20,11 @@ type CorrectionRules struct {
 	Sections     [][]string
 	Consequences []Consequence
 	Finals       []Final
+	// FindFinals returns further points of no return of a case, which depend on data outside its record. It may be nil.
+	FindFinals func(ctx context.Context, number string) ([]Final, error)
+	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided again. They keep
+	// what they have stated, and their correction notice says that they are void. It may be nil.
+	Retracted func(Progress) []PostedNotice
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
 	Instead string
 	// Trace is set for a definition, which declares no sections, consequences or finals. Traced is the Sequel.Section of one correction.

@@ -383,6 +383,7 @@ type Posted struct {
 	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
 	What       string    `json:"what,omitempty"`       // code of the kind of notice within its procedure
 	Corrects   string    `json:"corrects,omitempty"`   // of a correction notice: the id of the notice that it corrects
+	Retracts   bool      `json:"retracts,omitempty"`   // of a correction notice: the notice that it corrects no longer stands
 	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject. Title contains all
 	// three.
 	Series  string `json:"series,omitempty"`

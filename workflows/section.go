@@ -276,3 +276,11 @@ func (c Case) hasSameHolders(r *round, stage procedure.Stage, a askOptions) bool
 	}
 	return ok && asked == len(p.Holders)
 }
+
+// startAfresh ends the taking over: whatever the earlier pass has done from here on is done again. It does nothing in a first pass.
+func (c Case) startAfresh() {
+	if !c.isOver() {
+		c.lane.section.lapseAnswers()
+		c.stopCatchingUp()
+	}
+}

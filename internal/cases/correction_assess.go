@@ -95,6 +95,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	if err := a.planRework(consequences); err != nil {
 		return impact{}, err
 	}
+	a.retractNotices()
 	a.Entries = a.affectedEntries()
 	a.Confirmers, err = a.findConfirmers(ctx, consequences)
 	return a.impact, err

@@ -102,10 +102,16 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "改动了已经出具的文书"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !isStaff(s.entry.Actor) }):
 		return "改动的不是本岗位自己填写的内容"
-	case slices.ContainsFunc(slips, func(s slip) bool { return len(a.tasksAnsweredAfter(s.entry)) > 0 }):
+	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.reliesOnForm) }):
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
+}
+
+// reliesOnForm reports whether the answer to t may rest on the form. An opinion does not, if its stage declares that it reviews nothing.
+func (a *assessment) reliesOnForm(t record.Task) bool {
+	stage, _ := a.proc.Stage(t.Stage)
+	return stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0
 }
 
 // seatingOfConfirmers returns the rules for choosing confirmers, among whom the corrector is not.

@@ -45,6 +45,13 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 	if p.intake, err = s.IntakeOf(ctx, m.proc); err != nil {
 		return p, err
 	}
+	if rules := &p.intake.Corrections; rules.FindFinals != nil {
+		further, err := rules.FindFinals(ctx, m.Case.Number)
+		if err != nil {
+			return p, err
+		}
+		rules.Finals = slices.Concat(rules.Finals, further)
+	}
 	var erased bool
 	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {
 		return p, err

@@ -28,7 +28,7 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 			return e, err
 		}
 	}
-	if n.What == "" && n.Version == "" || n.Corrects != "" || !e.Actor.IsSystem() {
+	if n.What == "" && n.Version == "" || n.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(n) {
 		return e, nil
 	}
 	was, err := a.writeNotice(ctx, a.was, n, later)
@@ -91,4 +91,30 @@ func (a *assessment) draftNewReceipt(was, is json.RawMessage) (*procedure.Issued
 		return nil, err
 	}
 	return &procedure.Issued{Receipt: a.Case.Number, Text: right}, nil
+}
+
+// retractNotices declares void, instead of correcting them, the notices that cease to stand because the case goes back.
+func (a *assessment) retractNotices() {
+	retracted := a.intake.Corrections.Retracted
+	if a.Rework == nil || retracted == nil {
+		return
+	}
+	for _, n := range retracted(a.progress) {
+		if !n.Actor.IsSystem() || a.isRetracted(n.Posted) {
+			continue
+		}
+		retraction := procedure.CorrectionNotice(n.Posted.Recorded(n.Event))
+		retraction.Retracts = true
+		others := slices.DeleteFunc(a.Correction.Notices, func(o procedure.Posted) bool { return o.Corrects == n.Notice })
+		a.Correction.Notices = append(others, retraction)
+		a.noticeTexts[n.Notice] = procedure.NoticeRecord{Body: blocks.Text("该公告所依据的内容登记有误，公告作废。按更正后的内容重新办理，结果另行公告。")}
+	}
+}
+
+// isRetracted reports whether an earlier correction has declared the notice n void.
+func (p casePast) isRetracted(n procedure.Posted) bool {
+	return slices.ContainsFunc(p.events, func(e procedure.Event) bool {
+		var later procedure.Posted
+		return e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &later) == nil && later.Retracts && later.Corrects == n.Notice
+	})
 }

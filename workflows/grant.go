@@ -22,19 +22,28 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		return procedure.Outcome{}, err
 	}
 	c := grantCase{k, &matter, &grantFunds{taken: map[int]bool{}}}
+	c.OnCorrection(func(Case, procedure.Correction) {
+		if c.abortNotice != nil {
+			c.abortNotice = new(matter.Notice(grant.NoticeVoid))
+		}
+	})
 
 	if !c.approveScheme() {
 		return c.Close(procedure.Rejected, "街道不开展这次征集")
 	}
-	if !c.collectProposals() {
-		c.postNotice(grant.NoticeNobody)
-		return c.Close(procedure.Rejected, "没有足够的合格申报，不再征集")
+	answer := procedure.Submit
+	for answer == procedure.Submit {
+		c.collectProposals()
+		c.Repeatable(func() { answer = c.judgeProposals() })
 	}
-	if !c.selectProjects() {
+	if answer == procedure.Object {
 		c.postNotice(grant.NoticeNobody)
 		return c.Close(procedure.Rejected, "没有资助任何项目")
 	}
-	c.Decide(grant.Result, AnsweredBy(&c.clerk))
+	if answer != procedure.Publish {
+		c.postNotice(grant.NoticeNobody)
+		return c.Close(procedure.Rejected, "没有足够的合格申报，不再征集")
+	}
 	c.Forbid() // the organisations have been told
 	c.postNotice(grant.NoticeResult)
 	c.runProjects()
@@ -49,8 +58,9 @@ type grantCase struct {
 	*grantFunds
 }
 
-// grantFunds tracks the budget and the projects of a call.
+// grantFunds tracks the review, the budget and the projects of a call.
 type grantFunds struct {
+	reviewed    bool            // the experts have scored the proposals
 	clerk       procedure.Actor // the user who published the list, in whose name projects are opened
 	unallocated int64           // in fen
 	taken       map[int]bool    // places of the ranking that have been offered money
@@ -93,31 +103,44 @@ func (c grantCase) approveScheme() bool {
 	return answer == procedure.Agree
 }
 
-// collectProposals has the call published and the proposals screened, and repeats that until there are enough proposals or the
-// street's head accepts fewer. It returns false if the head gives up the call.
-func (c grantCase) collectProposals() bool {
-	for {
-		if c.Decide(grant.Notice) == procedure.Publish {
-			c.postNotice(grant.NoticeCall)
-		}
-		c.awaitSubmissionDeadline(grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
-			k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
-				Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
-		}, func(k Case) { c.onLane(k).postNotice(grant.NoticeChange) })
-		for c.Decide(grant.Screening) == procedure.Supplement {
-			c.Decide(grant.Completion)
-		}
-		answer := procedure.Keep
-		switch {
-		case c.matter.Passed == 0:
-			answer = c.Decide(grant.None)
-		case c.matter.Passed < c.matter.Expected:
-			answer = c.Decide(grant.Few)
-		}
-		if answer != procedure.Submit {
-			return answer == procedure.Keep
+// collectProposals has the call published, and waits until proposals close.
+func (c grantCase) collectProposals() {
+	if c.Decide(grant.Notice) == procedure.Publish {
+		c.postNotice(grant.NoticeCall)
+	}
+	c.awaitSubmissionDeadline(grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
+		k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
+			Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
+	}, func(k Case) { c.onLane(k).postNotice(grant.NoticeChange) })
+}
+
+// judgeProposals runs the steps from the screening to the answer that publishes the list, and then returns Publish. It returns Submit
+// if the call is extended, Abandon if it is given up, and Object if no project is funded.
+func (c grantCase) judgeProposals() procedure.Answer {
+	if !c.reviewed { // the review may have struck proposals, which does not reopen the call
+		if answer := c.screenProposals(); answer != procedure.Keep {
+			return answer
 		}
 	}
+	if !c.selectProjects() {
+		return procedure.Object
+	}
+	c.Decide(grant.Result, AnsweredBy(&c.clerk))
+	return procedure.Publish
+}
+
+// screenProposals has the proposals screened. It returns Keep if there are enough, and otherwise the answer of the street's head.
+func (c grantCase) screenProposals() procedure.Answer {
+	for c.Decide(grant.Screening) == procedure.Supplement {
+		c.Decide(grant.Completion)
+	}
+	switch {
+	case c.matter.Passed == 0:
+		return c.Decide(grant.None)
+	case c.matter.Passed < c.matter.Expected:
+		return c.Decide(grant.Few)
+	}
+	return procedure.Keep
 }
 
 // selectProjects has the proposals reviewed and the list decided and displayed, again after an upheld objection. It reports
@@ -127,6 +150,7 @@ func (c grantCase) selectProjects() bool {
 		if c.reviewProposals() != procedure.Agree {
 			return false
 		}
+		c.startAfresh() // a list that is decided again is displayed again
 		const title = "拟资助名单公示"
 		notice := c.matter.Notice(grant.NoticeList)
 		notice.Until = c.lastDay(title, grant.Display)
@@ -149,7 +173,9 @@ func (c grantCase) reviewProposals() procedure.Answer {
 	step := func(s procedure.Stage, outdates bool) Step {
 		return Step{[]procedure.Stage{s}, func(k Case, again []Option) *round {
 			stale = outdates
-			return k.runRound(s, again...)
+			r := k.runRound(s, again...)
+			c.reviewed = c.reviewed || r != nil
+			return r
 		}}
 	}
 	decision := Step{[]procedure.Stage{grant.Decision}, func(k Case, again []Option) *round {

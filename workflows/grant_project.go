@@ -27,12 +27,15 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 		return c.Close(procedure.Rejected, "社会组织放弃资助")
 	}
 	c.Phase(procedure.Executing, "协议已签订，项目开始")
-	c.payInstalment(project.First, matter.First, c.decideUnlessTerminated)
-	passed := c.runMidtermReview()
-	if passed {
-		c.payInstalment(project.Second, matter.Second, c.decideUnlessTerminated)
-		c.runAcceptance()
-	}
+	var passed bool
+	c.Repeatable(func() {
+		*c.paid = 0
+		c.payInstalment(project.First, matter.First, c.decideUnlessTerminated)
+		if passed = c.runMidtermReview(); passed {
+			c.payInstalment(project.Second, matter.Second, c.decideUnlessTerminated)
+			c.runAcceptance()
+		}
+	})
 	back := c.settleAccounts()
 	c.Decide(project.Closing)
 	c.Post(matter.Notice())

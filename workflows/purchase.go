@@ -26,8 +26,10 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
 	c.registerCorrectionNotices()
+	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.receiveFamily() // 质疑 and 投诉 are cases of their own
 
+	review := procedure.NoAnswer
 	switch {
 	case matter.Renewal:
 		return c.runRenewal()
@@ -35,18 +37,23 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.beginAsLot()
 	default:
 		c.consultOnNeed()
-		switch c.reviewPurchase() {
+		review = c.reviewPurchase()
+	}
+	for !c.isOver() {
+		switch review {
 		case procedure.Refuse:
 			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
 		case procedure.Abandon:
 			return c.Close(procedure.Withdrawn, "街道不再采购")
 		}
-	}
-	for !c.isOver() && !c.runTender() {
-		c.postNotice(purchase.NoticeVoid)
-		if c.askAfterFailedTender() == procedure.Abandon {
+		answer := c.runTender()
+		if answer == procedure.Abandon {
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
+		if answer == purchase.Awarded {
+			break
+		}
+		review = c.repeatLapsedReviews()
 	}
 	if matter.Lots > 0 {
 		return c.runLots()
@@ -63,6 +70,7 @@ type purchaseCase struct {
 // purchaseProgress is how far a purchase has come, which decides what a remedy (质疑, 投诉) can change.
 type purchaseProgress struct {
 	intentDay       calendar.Date   // the day on which the intention was published
+	place           int             // of the current candidate in the ranking, from 1
 	signing         bool            // the result is known: a 质疑 can hold it from here on
 	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
 	appliedRemedies map[string]bool // by case number
@@ -109,30 +117,87 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 	return c.Chain(append(steps, One(purchase.General), One(purchase.Focused))...)
 }
 
-// runTender runs one tender from the invitation to the end of the service, and reports whether it succeeded. For a purchase with
-// lots it returns after the invitation, and reports whether that was answered.
-func (c purchaseCase) runTender() bool {
+// repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
+// A reviewer can return the case to the need.
+func (c purchaseCase) repeatLapsedReviews() procedure.Answer {
+	lapse := c.matter.Lapse
+	c.matter.Lapse = purchase.Lapse{}
+	if !lapse.Reviews {
+		return procedure.NoAnswer
+	}
+	funding := skippedOnce(purchase.Funding)
+	if lapse.Funding {
+		funding = One(purchase.Funding)
+	}
+	return c.Chain(skippedOnce(purchase.Need), funding, One(purchase.Counsel), One(purchase.General), One(purchase.Focused))
+}
+
+// skippedOnce returns a step of a single stage that is asked only after the chain has been returned.
+func skippedOnce(stage procedure.Stage) Step {
+	skipped := false
+	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round {
+		if !skipped {
+			skipped = true
+			return &round{stage: stage}
+		}
+		return c.runRound(stage, again...)
+	}}
+}
+
+// runTender runs one tender from the invitation to the end of the service, and returns purchase.Awarded if it succeeded. For a
+// purchase with lots it does so once the invitation is answered. After a failure it returns the buyer's answer on how to go on. It
+// returns NoAnswer if the invitation has made the reviews lapse.
+func (c purchaseCase) runTender() (answer procedure.Answer) {
 	c.signing = false
 	if c.pendingRuling() != nil && c.usesNewPath("a ruling between rounds") { // it was about the round that has ended
 		c.takeRulings()
 	}
-	defer c.takeRulings() // the end of this round satisfies any pending ruling
 	c.publisher = procedure.Actor{}
 	c.runInvitationStage()
-	if c.matter.Lots > 0 {
-		return c.publisher.User != ""
+	if c.publisher.User != "" && c.matter.Lapse.Reviews {
+		return procedure.NoAnswer
 	}
-	if !c.awaitOffers() || c.decideUnlessOverruled(purchase.Opening, DueOn(c.laterOfTodayAnd(c.matter.Open))) == procedure.NoAnswer {
-		return false
+	if c.matter.Lots > 0 && c.publisher.User != "" {
+		c.takeRulings()
+		return purchase.Awarded
 	}
-	if !c.matter.Enough || c.decideUnlessOverruled(purchase.Evaluation) == procedure.NoAnswer {
-		return false
+	offered := c.matter.Lots == 0 && c.awaitOffers()
+	repeated := false
+	c.Repeatable(func() {
+		if repeated {
+			c.resumeTender()
+		}
+		repeated = true
+		answer = c.concludeTender(offered)
+	})
+	return answer
+}
+
+// concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
+// correction the opening and the evaluation stand, and the rest is done again.
+func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
+	ranked := offered && c.decideUnlessOverruled(purchase.Opening, DueOn(c.laterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
+		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
+	if !c.isOver() && (!ranked || !c.isCatchingUp()) { // a new evaluation begins with its first candidate
+		c.place = 1
 	}
-	for place := 1; place <= c.matter.Ranked && !c.isOver(); place++ {
-		if c.awardAndSign(place) {
+	c.startAfresh()
+	signed := ranked && c.awardInOrder()
+	c.takeRulings() // the end of this round satisfies any pending ruling
+	if signed {
+		return purchase.Awarded
+	}
+	c.postNotice(purchase.NoticeVoid)
+	return c.askAfterFailedTender()
+}
+
+// awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
+func (c purchaseCase) awardInOrder() bool {
+	for ; c.place <= c.matter.Ranked && !c.isOver(); c.place++ {
+		if c.awardAndSign(c.place) {
 			return true
 		}
-		if c.takeRulings() == purchase.Anew {
+		if c.isOver() || c.takeRulings() == purchase.Anew {
 			return false
 		}
 	}
@@ -153,30 +218,47 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 
 const depositsOfEveryRound = "deposits are returned in every round"
 
-// runInvitationStage waits until the purchase may begin, and asks the buyer to publish the invitation. If the channel has changed to
-// one that needs a published intention, it asks for that first. It stores the user who answers in c.publisher; if the answer is
-// Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back.
+// runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the answer is
+// Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back, or the reviews lapse.
 func (c purchaseCase) runInvitationStage() {
-	if c.isOver() {
-		return
+	for !c.isOver() {
+		was := *c.matter
+		corrected := func() bool {
+			return c.matter.Start != was.Start || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
+		}
+		answer := c.askToInvite(corrected)
+		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
+			c.postNotice(purchase.NoticeStart)
+			c.depositsDue = c.takesDeposits()
+		}
+		if answer != procedure.NoAnswer || !corrected() {
+			return
+		}
 	}
+}
+
+// takesDeposits reports whether the suppliers who answer the invitation pay a deposit.
+func (c purchaseCase) takesDeposits() bool {
+	return c.matter.Deposit && c.matter.Channel != rules.SoleSource
+}
+
+// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. If the
+// channel has changed to one that needs a published intention, it asks for that first.
+func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
-		if c.decideUnlessOverruled(purchase.Publicity) == procedure.Publish {
+		if c.decideUnless(moot, purchase.Publicity) == procedure.Publish {
 			c.intentDay = c.today()
 			c.postNotice(purchase.NoticeIntent)
 		}
 	}
 	first, basis := c.matter.Start, purchase.ChosenStart
-	if !c.intentDay.IsZero() {
+	if !c.intentDay.IsZero() && !c.matter.Urgent {
 		if open := c.intentDay.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
 			first, basis = open, purchase.Publicity.Basis
 		}
 	}
-	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
-	if c.decideUnlessOverruled(purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
-		c.postNotice(purchase.NoticeStart)
-		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource
-	}
+	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
+	return c.decideUnless(moot, purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher))
 }
 
 // awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and passes them to the

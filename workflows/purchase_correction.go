@@ -1,9 +1,38 @@
 package workflows
 
 import (
+	"encoding/json"
+	"slices"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
+
+// followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
+// candidate, and the deadlines that count from the signing.
+func (c purchaseCase) followCorrection(made procedure.Correction) {
+	if c.abortNotice != nil {
+		c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
+	}
+	var before purchase.Facts
+	c.fail(json.Unmarshal(made.FactsBefore, &before))
+	for i, candidate := range c.matter.Order { // those who have dropped out stay out while their places stand
+		if i >= len(before.Order) || before.Order[i] != candidate {
+			c.place = min(c.place, i+1)
+		}
+	}
+	if slices.Contains(made.Fields, "signed_on") {
+		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
+			c.moveDueDay(s, func() []Option { return c.dueAfter(c.matter.SignedOn, s) })
+		}
+	}
+}
+
+// resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
+func (c purchaseCase) resumeTender() {
+	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
+	c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
+}
 
 // registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) registerCorrectionNotices() {

@@ -5,7 +5,6 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
-	"gongzhi/rules"
 )
 
 // postNotice publishes the notice with the code what; a lot posts only an excerpt of a notice that repeats its parent's. An
@@ -30,7 +29,7 @@ func (c purchaseCase) postNotice(what string) {
 // remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed case has no
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
-	held := c.abortNotice != nil && c.matter.Deposit && c.matter.Channel != rules.SoleSource && c.matter.Lots == 0
+	held := c.abortNotice != nil && c.takesDeposits() && c.matter.Lots == 0
 	if !held || !c.usesNewPath("deposits are recalled at an early end") {
 		return
 	}

@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"slices"
+
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
@@ -12,14 +14,34 @@ import (
 // remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
 type remedyCase struct {
 	Case
-	matter remedy.Facts
+	matter *remedy.Facts
 }
 
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
 	k, err := openWithFacts(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
-	return remedyCase{k, matter}, err
+	if err != nil {
+		return remedyCase{}, err
+	}
+	k.OnCorrection(func(k Case, made procedure.Correction) { remedyCase{k, &matter}.followCorrection(made) })
+	return remedyCase{k, &matter}, nil
+}
+
+// followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
+func (c remedyCase) followCorrection(made procedure.Correction) {
+	if slices.Contains(made.Fields, "holds") && c.def.Kind == purchase.Challenge && !c.matter.Untimely {
+		c.Join(c.matter.Holds)
+	}
+	if !slices.Contains(made.Fields, "received") {
+		return
+	}
+	c.moveDeadline(c.runningClock(remedy.DecisionClock), c.matter.Received.Start())
+	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
+		if c.rounds[s.Name] == 1 { // the review after a 补正 counts from its own day
+			c.moveDueDay(s, func() []Option { return []Option{c.dueFromReceipt(s)} })
+		}
+	}
 }
 
 // dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.

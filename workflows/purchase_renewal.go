@@ -3,6 +3,7 @@ package workflows
 import (
 	"fmt"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
@@ -23,12 +24,17 @@ func (c purchaseCase) serveAndOfferRenewal() {
 // offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot be opened, or
 // is withdrawn before served reports the end of this year's service. Terminating this contract ends the task and an unsigned renewal.
 func (c purchaseCase) offerRenewal(served func() bool) {
-	if from := c.matter.RenewsAfter.AddDays(-int(c.filing.Figures["renewal_lead"])).Start(); from.After(c.now(c.ctx)) {
+	for last := (calendar.Date{}); last != c.matter.RenewsAfter; { // a correction may move the end of the year
+		last = c.matter.RenewsAfter
+		from := last.AddDays(-int(c.filing.Figures["renewal_lead"])).Start()
+		if !from.After(c.now(c.ctx)) {
+			break
+		}
 		c.Await(procedure.Waiting{What: purchase.WaitRenewal, For: "续签考核开始", Court: procedure.Time, Outside: true, Until: &from,
-			Basis: purchase.Appraisal.Basis, Segment: purchase.Appraisal.Segment}, c.isTerminated)
+			Basis: purchase.Appraisal.Basis, Segment: purchase.Appraisal.Segment}, func() bool { return c.isTerminated() || last != c.matter.RenewsAfter })
 	}
 	subject := ""
-	for attempt := 1; !c.isTerminated(); attempt++ {
+	for attempt := 1; !c.isTerminated() && !c.matter.RenewsAfter.IsZero(); attempt++ {
 		var by procedure.Actor
 		if c.Decide(purchase.Appraisal, About(subject), Until(c.isTerminated), AnsweredBy(&by)) != procedure.Agree {
 			return

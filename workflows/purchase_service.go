@@ -2,7 +2,7 @@ package workflows
 
 import (
 	"fmt"
-	"slices"
+	"time"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -20,7 +20,8 @@ func (c purchaseCase) performContract() bool {
 	}
 	stands := func() bool { return !c.isOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(Case){func(k Case) {
-		c.onLane(k).awaitUnlessOverruled(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.isTerminated)
+		begin := func() time.Time { return c.matter.From.Start() }
+		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
 		if stands() && k.usesNewPath("the service begins beside the duties of the signing") {
 			c.onLane(k).runService()
 		}
@@ -72,32 +73,20 @@ func (c purchaseCase) acceptAndPayParts() {
 		return
 	}
 	c.Phase(procedure.Executing, "合同已签订，开始服务")
-	for i, day := range c.matter.Parts {
+	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
 		part := About(fmt.Sprintf("第 %d 期", i+1))
-		if c.isTerminated() {
-			return
-		}
-		c.awaitUnlessOverruled(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, c.isTerminated)
-		c.decideUnlessTerminated(purchase.Opinion, part)
-		for c.decideUnlessTerminated(purchase.Acceptance, part) != procedure.NoAnswer {
+		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
+		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
+		c.decideUnless(c.isTerminated, purchase.Opinion, part)
+		for c.decideUnless(c.isTerminated, purchase.Acceptance, part) != procedure.NoAnswer {
 			c.postNotice(purchase.NoticeAccepted)
 			if c.matter.Refused == 0 {
 				break
 			}
 			c.rectify(part)
 		}
-		c.decideUnlessTerminated(purchase.Payment, append(c.dueByContract(), part)...)
+		c.decideUnless(c.isTerminated, purchase.Payment, append(c.dueByContract(), part)...)
 	}
-}
-
-// decideUnlessTerminated is decideUnlessOverruled, and also returns NoAnswer if the contract is terminated.
-func (c purchaseCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) procedure.Answer {
-	for !c.isTerminated() && c.awaitRemedies() {
-		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.isInterrupted() || c.isTerminated() }))...); a != procedure.NoAnswer {
-			return a
-		}
-	}
-	return procedure.NoAnswer
 }
 
 // settleTermination has a termination, if any, published, reported and its money settled, in periods that count from its day.

@@ -44,6 +44,15 @@ func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Opt
 	if day.IsZero() || !day.Before(c.today()) {
 		return nil
 	}
+	return c.dueAfter(day, s)
+}
+
+// dueAfter returns the option that counts a stage's period from a day. A period that has already passed ends today. It returns nil
+// without a day.
+func (c Case) dueAfter(day calendar.Date, s procedure.Stage) []Option {
+	if c.isOver() || day.IsZero() {
+		return nil
+	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
 	return []Option{DueOn(c.laterOfTodayAnd(c.deadlineFrom(day.Start(), s.Title, period).Day))}
@@ -65,8 +74,13 @@ func (c purchaseCase) challengeDeadline() time.Time {
 // decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
 // a ruling sends the purchase back.
 func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...Option) procedure.Answer {
-	for c.awaitRemedies() {
-		if a := c.Decide(s, append(slices.Clip(opts), Until(c.isInterrupted))...); a != procedure.NoAnswer {
+	return c.decideUnless(never, s, opts...)
+}
+
+// decideUnless is decideUnlessOverruled, and also returns NoAnswer once moot is true.
+func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...Option) procedure.Answer {
+	for !moot() && c.awaitRemedies() {
+		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.isInterrupted() || moot() }))...); a != procedure.NoAnswer {
 			return a
 		}
 	}
@@ -79,6 +93,16 @@ func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time,
 	for c.awaitRemedies() && !other() && moment.After(c.now(c.ctx)) {
 		c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis, Segment: c.currentSegment()},
 			func() bool { return c.isInterrupted() || other() })
+	}
+}
+
+// awaitContractDay is awaitUnlessOverruled for a moment that a correction of the contract may move. A termination ends it too.
+func (c purchaseCase) awaitContractDay(what, title string, moment func() time.Time, basis procedure.Basis) {
+	for moved := true; moved; {
+		was := moment()
+		hasMoved := func() bool { return !moment().Equal(was) }
+		c.awaitUnlessOverruled(what, title, was, basis, func() bool { return c.isTerminated() || hasMoved() })
+		moved = hasMoved()
 	}
 }
 
@@ -139,7 +163,7 @@ func (c purchaseCase) pendingRuling() *procedure.Child {
 
 // takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next supplier), else NoAnswer.
 func (c purchaseCase) takeRulings() (asks procedure.Answer) {
-	for child := c.pendingRuling(); child != nil; child = c.pendingRuling() {
+	for child := c.pendingRuling(); child != nil && !c.isUnwinding(); child = c.pendingRuling() {
 		c.appliedRemedies[child.Case] = true
 		if asks != purchase.Anew {
 			asks = child.Outcome.Asks

@@ -1,9 +1,11 @@
 package workflows
 
 import (
+	"encoding/json"
+	"slices"
+
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
@@ -17,16 +19,17 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := smallCase{k, &matter}
+	c := smallCase{k, &matter, &smallProgress{}}
+	c.OnCorrection(func(k Case, made procedure.Correction) {
+		smallCase{k, c.matter, c.smallProgress}.followCorrection(made)
+	})
 
-	applied := matter
-	answer := c.approveAndBuy(matter.Tier)
+	answer := c.runApplication()
 	for answer == procedure.Supplement || answer == small.Revise {
 		c.approved = false
-		matter = applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
+		matter = c.applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
 		if answer = c.Decide(small.Revision); answer == procedure.Submit {
-			applied = matter
-			answer = c.approveAndBuy(matter.Tier)
+			answer = c.runApplication()
 		}
 	}
 	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.usesNewPath("a displayed small purchase ends with a notice") {
@@ -49,6 +52,47 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 type smallCase struct {
 	Case
 	matter *small.Facts
+	*smallProgress
+}
+
+// smallProgress is how far the current application has come.
+type smallProgress struct {
+	applied small.Facts // as it was submitted, with the tier that approves it
+	bought  bool        // a contract has been signed, or the delivery accepted
+}
+
+// runApplication runs approveAndBuy for the application as it stands, in a section to which a correction of its tier goes back.
+func (c smallCase) runApplication() (answer procedure.Answer) {
+	*c.smallProgress = smallProgress{applied: *c.matter}
+	c.Repeatable(func() {
+		c.approved = false
+		answer = c.approveAndBuy(c.applied.Tier)
+	})
+	return answer
+}
+
+// followCorrection updates the copy of the application, the notice of an early end, and the deadlines that count from a corrected day.
+func (c smallCase) followCorrection(made procedure.Correction) {
+	var before small.Facts
+	c.fail(json.Unmarshal(made.FactsBefore, &before))
+	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
+	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
+	if tier := c.matter.Requested; tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
+		if c.bought { // approvals can be made up for, but not the way of buying
+			tier.Contract = c.applied.Tier.Contract
+		}
+		c.applied.Tier = tier
+	}
+	if c.abortNotice != nil {
+		c.abortNotice = new(c.matter.TerminationNotice())
+	}
+	if c.matter.LastDay != before.LastDay {
+		c.applied.LastDay = c.matter.LastDay
+		c.moveDueDay(small.Acceptance, func() []Option { return c.dueAfter(c.matter.LastDay, small.Acceptance) })
+	}
+	if c.matter.AcceptedOn != before.AcceptedOn {
+		c.moveDueDay(small.Payment, func() []Option { return c.dueAfter(c.matter.AcceptedOn, small.Payment) })
+	}
 }
 
 // approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment. It returns
@@ -86,6 +130,7 @@ func (c smallCase) runContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
 		c.Forbid()
+		c.bought = c.bought || answer == procedure.Submit
 		if answer != procedure.Submit {
 			return answer
 		}
@@ -98,13 +143,14 @@ func (c smallCase) runContract() procedure.Answer {
 // acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
 // makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.dueCountedFrom(c.matter.LastDay, small.Acceptance)
+	due := c.dueAfter(c.matter.LastDay, small.Acceptance)
 	for {
 		answer := c.Decide(small.Acceptance, due...)
 		c.Forbid()
+		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
 		if c.matter.LastDay.After(c.today()) {
-			due = c.dueCountedFrom(c.matter.LastDay, small.Acceptance)
+			due = c.dueAfter(c.matter.LastDay, small.Acceptance)
 		}
 		switch tier := c.matter.Tier; {
 		case answer == small.Rework:
@@ -114,22 +160,8 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		if answer = c.Decide(small.Payment, c.dueCountedFrom(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {
+		if answer = c.Decide(small.Payment, c.dueAfter(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {
 			return answer
 		}
 	}
-}
-
-// dueCountedFrom returns the option that counts a stage's period from a day. A period that has already passed ends today.
-func (c smallCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
-	if c.isOver() {
-		return nil
-	}
-	period, err := s.Within.Period(c.filing.Figures)
-	c.fail(err)
-	due := c.deadlineFrom(day.Start(), s.Title, period).Day
-	if due.Before(c.today()) {
-		due = c.today()
-	}
-	return []Option{DueOn(due)}
 }

@@ -80,6 +80,9 @@ func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool
 			return o, true
 		}
 	}
+	if w := a.Winner; w != nil && a.retracted {
+		return Offer{Name: w.Name, Code: w.Code, Price: w.Price}, true
+	}
 	return Offer{}, false
 }
 

@@ -145,18 +145,11 @@ func (k *checker) checkInitialForm() {
 	k.RequireText("title", "项目名称", k.form.Title, 60)
 	k.RequireText("item", "采购品目", k.form.Item, 60)
 	k.checkNature()
-	if len(k.form.Communities) == 0 {
-		k.Block("form.required", "communities", "请选择服务哪些社区")
-	}
-	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
-		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
-	}
+	k.checkCommunities()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.checkServiceTerm()
 	k.checkTermAfterNotice(k.form.Start, nil)
-	if strings.TrimSpace(k.form.BudgetLine) == "" {
-		k.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
-	}
+	k.requireBudgetLine()
 	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {
 		k.blockOnRuleError("budget", err)
 	} else {
@@ -166,6 +159,45 @@ func (k *checker) checkInitialForm() {
 		k.checkStartDay()
 	}
 	k.checkCommonTerms()
+}
+
+func (k *checker) checkCommunities() {
+	if len(k.form.Communities) == 0 {
+		k.Block("form.required", "communities", "请选择服务哪些社区")
+	}
+	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
+		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
+	}
+}
+
+func (k *checker) requireBudgetLine() {
+	if strings.TrimSpace(k.form.BudgetLine) == "" {
+		k.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
+	}
+}
+
+// checkRefiledFields checks the title, communities, budget and deposit, where the form changes the stored ones. What stays may have
+// been derived for a lot, or name a community that has since been merged.
+func (k *checker) checkRefiledFields() {
+	f, was := k.form, k.Stored
+	if f.Title != was.Title {
+		k.RequireText("title", "项目名称", f.Title, 60)
+	}
+	if !slices.Equal(f.Communities, was.Communities) {
+		k.checkCommunities()
+	}
+	if f.BudgetLine != was.BudgetLine {
+		k.requireBudgetLine()
+	}
+	switch err := rules.CheckMoney("预算金额", f.Budget); {
+	case f.Budget == was.Budget && f.Deposit == was.Deposit:
+	case err != nil:
+		k.blockOnRuleError("budget", err)
+	case was.IsLot() && f.Budget > was.Budget:
+		k.Block("purchase.lots_sum", "budget", "采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
+	default:
+		k.blockOnRuleError("deposit", k.rule.CheckBidBond(f.Deposit, f.Budget))
+	}
 }
 
 // checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, the contact and the qualifications.

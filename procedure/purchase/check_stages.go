@@ -16,8 +16,9 @@ func (k *checker) needProposals() map[string]any {
 	return withText(k.LastUsed.Contact.addToProposals(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
 }
 
-// checkPlanFields checks the fields that the need and a restart can both change: ceiling, need, term, method and reserved share.
+// checkPlanFields checks the fields that the need and a restart can both change: budget, ceiling, need, term, method and reserved share.
 func (k *checker) checkPlanFields() {
+	k.checkRefiledFields()
 	k.checkCeilingAgainstBudget()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.checkServiceTerm()
@@ -93,6 +94,7 @@ func (k *checker) checkInvitation() {
 	k.checkLots()
 	k.checkRenewals()
 	k.checkNoticeFields()
+	k.warnOfLapse(Invitation)
 }
 
 // checkClosing checks that the closing day and hour leave suppliers the legal time for their offers.
@@ -189,6 +191,7 @@ func (k *checker) checkNewRoundForm() {
 		k.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
 	}
 	k.checkCommonTerms()
+	k.warnOfLapse(Again)
 }
 
 // loadBook sets c.Book to the contract's ledger state, c.TerminatedOn to its end, and c.Accepted to the verdicts on the first unpaid part.

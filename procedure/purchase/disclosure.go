@@ -104,6 +104,8 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
 		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
 			Signed: f.signingDay(published.Signed), Term: f.serviceTerm()}
+	case p.What == NoticeVoid && published.Void != Voiding{}: // a correction has resumed the tender
+		return nil
 	case p.What == NoticeVoid && !p.Last:
 		n.Step, n.Withdrawn = purchasing.Failed, d.withdrawAward()
 		d.failures++

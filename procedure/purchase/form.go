@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"cmp"
 	"time"
 
 	"gongzhi/calendar"
@@ -155,6 +156,11 @@ type Facts struct {
 	Refused     int             `json:"refused,omitempty"` // failed items of the last acceptance
 	Mandate     *Mandate        `json:"mandate,omitempty"`
 
+	// Order has a digest of each candidate's row at the opening and its price, the best first. First repeats the best one's.
+	Order []string `json:"order,omitempty"`
+	First string   `json:"first,omitempty"`
+	Lapse Lapse    `json:"lapse,omitzero"`
+
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 	PayBy        calendar.Date `json:"pay_by,omitzero"`
 	Corrected    int           `json:"corrected,omitempty"` // how often an acceptance was corrected
@@ -192,6 +198,11 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts.Enough = f.checkEnoughSuppliers(rule, pack, f.countQualified()) == nil
 	if ranked, err := f.Ranked(rule); err == nil && !f.hasFailed(rule, pack) { // what cannot be ranked yet was not evaluated
 		facts.Ranked = len(ranked)
+		for _, r := range ranked {
+			rows := f.firmOf(f.offerByLabel(r.Bidder)).Find(f.bidderFirms())
+			facts.Order = append(facts.Order, purchasing.Digest(rows, r.Fen))
+		}
+		facts.First = cmp.Or(facts.Order...)
 	}
 	return facts, nil
 }

@@ -25,6 +25,8 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
 		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
+		Corrections: i.correctionRules(),
+		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
 	}
 }
 
@@ -34,6 +36,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
+	}
+	if _, repeated := procedure.PastOf(ctx, who.Case); repeated { // the stored ranking is that of the uncorrected values
+		form.Ranking = ""
 	}
 	check := Check(form, who.Stage, c)
 	if who.Case != "" { // it is under way: the plan is known
@@ -159,6 +164,9 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 		return procedure.Filing{}, "", err
 	}
 	if facts.Mandate, err = i.loadMandate(ctx, form, who.Actor.Unit, names[0], calendar.DateOf(now)); err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if facts.Lapse, err = i.loadLapse(ctx, form, who); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	filing, err := Procedure().File(who, facts)

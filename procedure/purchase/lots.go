@@ -20,7 +20,8 @@ type Lot struct {
 	Ceiling     int64    `json:"ceiling,omitempty"`
 }
 
-// Awarded is what a lot signals to its parent when its winner has been notified: the purchase as a whole can no longer be withdrawn.
+// Awarded is how a tender ends that has succeeded. A lot signals it to its parent when its winner has been notified: the purchase as a
+// whole can no longer be withdrawn.
 const Awarded procedure.Answer = "awarded"
 
 // Retry is opened when a lot could not be filed, or did not take over the notice or a correction of its parent.

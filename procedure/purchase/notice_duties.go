@@ -22,14 +22,14 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 	for _, p := range n.state.Publications {
 		d := purchasing.NoticeDuty{Required: UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats, Repeats: p.Repeats,
 			Early: p.What == NoticeNeed || p.What == NoticeIntent, Invites: p.What == NoticeStart, Files: p.PublicFiles,
-			EndsContract: p.What == NoticeTerminated, Cancels: p.What == NoticeVoid, Void: p.Void.String()}
+			EndsContract: p.What == NoticeTerminated, Cancels: p.What == NoticeVoid && p.Void == Voiding{}, Void: p.Void.String()}
 		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
 		}
 		if p.Stated.Part > 0 {
 			d.Part = fmt.Sprintf("第 %d 期", p.Stated.Part)
 		}
-		if p.Stated.Refund {
+		if p.Stated.Refund && d.Cancels {
 			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.state.pack.Figures[Losers.Within.Figure].Value))
 		}
 		if own, day := calendar.DateOf(p.At), placed[p.Notice]; d.Required && day.After(own) {

@@ -172,7 +172,7 @@ var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.N
 // announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
-	if what == "" || answer == procedure.Return || answer == procedure.Abandon {
+	if what == "" || what == NoticeStart && f.Lapse.Reviews || answer == procedure.Return || answer == procedure.Abandon {
 		return nil
 	}
 	return []procedure.Posted{f.Notice(what)}

@@ -14,17 +14,18 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 		return nil, err
 	}
 	all := map[int]*purchasing.Outcome{}
-	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final
+	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final unless it wins again
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
-		if awardedPlace(p.What) == 0 && p.What != NoticeVoid || round.Opening == nil || voided[p.Round] {
+		cancels := p.What == NoticeVoid && p.Void == Voiding{}
+		if awardedPlace(p.What) == 0 && !cancels || round.Opening == nil {
 			continue
 		}
 		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
 		switch {
 		case err != nil:
 			return nil, err
-		case own == nil:
+		case own == nil, voided[p.Round] && !own.Won:
 			continue
 		case own.Won && p.Void != Voiding{}:
 			own.Won, own.Verdict = false, "贵单位的成交结果已经作废，通知书不再有效"

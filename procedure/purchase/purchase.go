@@ -74,13 +74,21 @@ func sendBackOption(label string) procedure.Option {
 const datedByPlan = "按采购计划的日期"
 
 // planFields can be changed while no notice is out: when the need is settled, and before a new round.
-var planFields = []string{"agency", "lots", "renewals", "need", "from", "until", "start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
+var planFields = []string{"title", "communities", "budget", "budget_line", "deposit", "agency", "lots", "renewals", "need", "from", "until",
+	"start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
+
+// fundedFields are what the finance department approves with the budget and the plan.
+var fundedFields = []string{"item", "nature", "budget", "budget_line", "from", "until", "steady", "renewals", "channel", "approval", "urgent",
+	"lots", "ceiling", "reserve", "kept", "kept_small", "kept_why"}
+
+// counselledFields are what the counsel approves with the text of the contract.
+var counselledFields = []string{"need", "qualifications", "budget", "from", "until", "steady", "renewals", "lots", "deposit"}
 
 // The stages up to the notice of the purchase.
 var (
 	Voices = procedure.Stage{Name: "voices", Title: "社区意见", Segment: "需求", Does: "说明居民对这项服务的需要", Seat: communityDirectors, Sign: procedure.Collect,
 		Basis:  newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
-		Within: newSpan("opinions", calendar.Day), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted,
+		Within: newSpan("opinions", calendar.Day), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted, Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "需要这项服务", Said: "需要", Effect: procedure.Forward, Then: []string{"need"}},
 			{Answer: procedure.AgreeIf, Label: "需要，有具体要求", Said: "需要，有要求", Effect: procedure.Forward, Opinion: true, Then: []string{"need"}},
@@ -98,6 +106,7 @@ var (
 	Funding = procedure.Stage{Name: "funding", Title: "预算和实施计划", Segment: "审查", Does: "核对预算，把采购实施计划备案", Seat: finance,
 		Basis:  newBasis(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
 		Within: Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		Reviews: fundedFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
 			sendBackOption("计划须修改，退回"),
@@ -105,7 +114,7 @@ var (
 		}}
 	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
 		Basis:  newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("counsel"), RemindDays: 2,
+		Within: Workdays("counsel"), RemindDays: 2, Reviews: counselledFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
 			sendBackOption("合同文本须修改，退回"),

@@ -41,6 +41,7 @@ var (
 	Award = procedure.Stage{Name: Decided, Title: "确定供应商", Segment: "采购", Does: "按评审报告的顺序确定供应商", Seat: head,
 		Basis:  newBasis(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
 		Within: Workdays("decision"), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
+		Reviews: resultFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确定这名供应商", Said: "已确定", Effect: procedure.Forward, Then: []string{Result}},
 			{Answer: Next, Label: "依法不能确定，改由下一名", Said: "改由下一名", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{Decided}},
@@ -60,9 +61,8 @@ var (
 		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
-		Editing: procedure.Editing{Corrects: true,
-			Asks: []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}, Anew: true,
-			Writes: []string{"from", "until"}},
+		Reviews: []string{},
+		Editing: procedure.Editing{Corrects: true, Asks: contractFields, Anew: true, Writes: serviceDays},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"contract_notice"}},
 			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},

@@ -28,7 +28,9 @@ type State struct {
 	Tenders []purchasing.TenderRound
 	// ScoringPublished reports that a notice of the current round has published scoring rules.
 	ScoringPublished bool
-	Documents        calendar.Date // the day on which the documents were last published or corrected
+	// isInviting reports that the invitation has been answered, and its notice is not published yet.
+	isInviting bool
+	Documents  calendar.Date // the day on which the documents were last published or corrected
 	// Candidate is the current candidate's place in the ranking; 0: nobody is ranked yet.
 	Candidate int
 	Setback   Setback
@@ -79,7 +81,7 @@ type Publication struct {
 	// Result is the last result and Signed the day on which a signing was recorded, both as they were with this notice.
 	Result Announcement
 	Signed calendar.Date
-	Void   Voiding // set only for the notice of a result or a contract
+	Void   Voiding // set only for the notice of a result, a contract or a cancellation
 }
 
 // Announcement is a published result.
@@ -90,7 +92,9 @@ type Announcement struct {
 	Winner *NamedWinner // nil: the notice names nobody
 	SignBy calendar.Date
 	Void   Voiding
-	former bool // the notice has no recorded facts: see formerWinner
+	// retracted: a correction has voided it, and may have changed the offer that it names.
+	retracted bool
+	former    bool // the notice has no recorded facts: see formerWinner
 }
 
 // Signing is the recorded signing of a contract.
@@ -111,15 +115,19 @@ type Voiding struct {
 
 // The causes of a Voiding.
 const (
-	winnerDeclined = "供应商没有签订合同"
-	remedyUpheld   = "质疑或者投诉成立"
-	roundEnded     = "本次采购终止"
+	winnerDeclined  = "供应商没有签订合同"
+	remedyUpheld    = "质疑或者投诉成立"
+	roundEnded      = "本次采购终止"
+	recordCorrected = "开标或者评审的记录经更正"
 )
 
 // String states the cause and the day in Chinese; empty if the result is in force.
 func (v Voiding) String() string {
 	if v.Cause == "" {
 		return ""
+	}
+	if v.Cause == recordCorrected { // it may be said of a cancellation too
+		return v.Cause + "，已于" + v.Day.Long() + "作废"
 	}
 	return v.Cause + "，采购结果已于" + v.Day.Long() + "作废"
 }
@@ -165,6 +173,16 @@ const CandidateSubject = "第 %d 名候选供应商"
 
 var firstNumber = regexp.MustCompile(`\d+`)
 
+// candidateOf returns the place of the candidate on whom a task decides. It returns 0 for a task of another stage, and for that of an
+// added signer, which may have no subject.
+func candidateOf(t procedure.Opened) int {
+	place, err := strconv.Atoi(firstNumber.FindString(t.Subject))
+	if err != nil || t.Stage != Decided {
+		return 0
+	}
+	return place
+}
+
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
 // follows from tasks, waits, clocks and the entries of stages is then missing.
 func Fold(events []procedure.Event) (State, error) {
@@ -192,15 +210,16 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)
+	if purchasing.GoesBack(m.Event) {
+		return s.resumeTender(m)
+	}
 	switch p := payload.(type) {
 	case procedure.Entered:
 		s.enterStage(calendar.DateOf(m.At), p.Stage)
 	case procedure.Left:
 		s.leaveStage(m, p)
 	case procedure.Opened:
-		if place, err := strconv.Atoi(firstNumber.FindString(p.Subject)); err == nil && p.Stage == Decided {
-			s.Candidate = place // the task of an added signer may have no subject
-		}
+		s.Candidate = cmp.Or(candidateOf(p), s.Candidate)
 	case procedure.Answered:
 		return s.addAnswer(s.Answers[len(s.Answers)-1])
 	case procedure.Posted:
@@ -239,7 +258,56 @@ func (s *State) enterStage(day calendar.Date, stage string) {
 		s.endFinals()
 	case Payment.Name:
 		s.Paying = true
+	case Funding.Name, Counsel.Name:
+		s.dropUnpublishedInvitation()
 	}
+}
+
+// dropUnpublishedInvitation forgets an answer to the invitation that has led to new reviews instead of a notice: see Lapse.
+func (s *State) dropUnpublishedInvitation() {
+	if s.isInviting {
+		s.isInviting, s.Tenders = false, s.Tenders[:len(s.Tenders)-1]
+		s.currentRound().Tenders = len(s.Tenders)
+		delete(s.Days, Start)
+	}
+}
+
+// resumeTender applies a correction that sends the case back to the award. It voids the tender's results, and its cancellation if
+// it had failed.
+func (s *State) resumeTender(m procedure.Moment) error {
+	f, err := Parse(m.Form)
+	if err != nil {
+		return err
+	}
+	rule, pack, err := loadRule(s.Pinned)
+	if err != nil {
+		return err
+	}
+	if s.currentRound().Invitation == nil && len(s.Rounds) > 1 {
+		s.Rounds = s.Rounds[:len(s.Rounds)-1]
+		s.currentRound().Ended = calendar.Date{}
+	}
+	day := calendar.DateOf(m.At)
+	s.voidResult(day, recordCorrected)
+	for i := range s.Results {
+		s.Results[i].retracted = s.Results[i].retracted || s.Results[i].Round == len(s.Rounds)
+	}
+	for i := range s.Publications {
+		p := &s.Publications[i]
+		if p.Round != len(s.Rounds) {
+			continue
+		}
+		p.Result.retracted = true
+		s.ScoringPublished = s.ScoringPublished || p.Stated.Scoring
+		if p.What == NoticeVoid {
+			p.Void = cmp.Or(p.Void, Voiding{day, recordCorrected})
+		}
+	}
+	s.Setback = TooFewValid
+	if f.checkEnoughSuppliers(rule, pack, f.countQualified()) != nil {
+		s.Setback = TooFewQualified
+	}
+	return nil
 }
 
 // updateSignable sets SignableFrom at the first signing stage, and clears it when the case returns to the award or a new round.
@@ -290,9 +358,11 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	}
 }
 
-// addAnswer updates the state with an answer given at the stage Notice, Opinion or FinalCall. It ignores the answers of other stages.
+// addAnswer updates the state with an answer given at the stage Invitation, Notice, Opinion or FinalCall. It ignores other answers.
 func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	switch {
+	case a.Stage == Invitation.Name && a.Answer == procedure.Publish:
+		s.isInviting = true
 	case a.Stage == Notice.Name:
 		s.StaleAwardee = a.Amends == nil
 	case a.Stage == Opinion.Name:
@@ -336,7 +406,7 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
 	switch day, place := calendar.DateOf(n.At), awardedPlace(n.What); {
 	case n.What == NoticeStart:
-		s.currentRound().Invitation, s.Refund = &n, Refund{}
+		s.currentRound().Invitation, s.Refund, s.isInviting = &n, Refund{}, false
 		s.addVersion(&p, Invitation)
 	case n.What == NoticeChange:
 		s.addVersion(&p, Change)

@@ -39,7 +39,7 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	}
 	plan, err := MakePlan(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	if step, ok := plan.Step(Open); ok {
-		return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err
+		return procedure.Supposed{Facts: map[string]any{"open": step.Day, "lapse": nil}, Text: "在日程排出的那一天开标"}, err
 	}
 	return procedure.Supposed{Unknown: true}, err
 }

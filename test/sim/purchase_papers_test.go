@@ -141,6 +141,7 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		failed := s.paper(s.c, "report", "&id=1", "有效的响应有 2 家，数量不足", "响应无效：没有盖章")
 		from := s.w.Today().AddDays(70).String()
 		s.answer(s.c, "again", "submit", Object{"start": s.w.Today().String(), "from": from, "need": "只送餐。"}).Must()
+		s.passReviews()
 		s.task(s.c, "start")
 		s.paper(s.c, "solicitation", "&id=draft", "草稿", "只送餐。")
 		s.answer(s.c, "start", "publish", Object{"open": s.w.Today().AddDays(30).String(), "weight": 20, "deduction": 10}).Must()

@@ -214,7 +214,9 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 func TestNext(t *testing.T) {
 	t.Parallel()
 	f := neighbours(t).Facts("街道", nil)
-	require.Equal(t, []Ranked{{Asked: 50_000_00, Fen: 50_000_00}, {Asked: 60_000_00, Fen: 60_000_00}, {Asked: 40_000_00, Reserve: true}}, f.Ranking)
+	require.Equal(t, []Ranked{
+		{Row: 2, Asked: 50_000_00, Fen: 50_000_00}, {Row: 1, Asked: 60_000_00, Fen: 60_000_00}, {Row: 3, Asked: 40_000_00, Reserve: true},
+	}, f.Ranking)
 	require.Equal(t, 3, f.NextReserve(40_000_00, map[int]bool{1: true, 2: true}))
 	require.Zero(t, f.NextReserve(39_999_99, map[int]bool{1: true, 2: true}))
 	require.Zero(t, f.NextReserve(200_000_00, map[int]bool{1: true, 2: true, 3: true}))

@@ -85,10 +85,12 @@ type Facts struct {
 	Expected    int           `json:"expected"`
 	Budget      int64         `json:"budget"`
 	Ranking     []Ranked      `json:"ranking,omitempty"`
+	Scores      string        `json:"scores,omitempty"` // a digest of the proposals' scores
 }
 
 // Ranked holds the amounts asked for and granted at one place of the ranking.
 type Ranked struct {
+	Row     int   `json:"row,omitempty"` // of the proposal in the form, from 1
 	Asked   int64 `json:"asked"`
 	Fen     int64 `json:"fen,omitempty"`
 	Reserve bool  `json:"reserve,omitempty"` // it moves up when another organisation declines
@@ -117,7 +119,14 @@ func (f Form) Facts(street string, places []string) Facts {
 	}
 	for _, g := range f.Grants {
 		p, _ := f.findProposal(g.Name)
-		facts.Ranking = append(facts.Ranking, Ranked{Asked: p.Price, Fen: g.Fen, Reserve: g.Fen == 0 && g.Why == ""})
+		place := Ranked{Row: slices.Index(f.Proposals, p) + 1, Asked: p.Price, Fen: g.Fen, Reserve: g.Fen == 0 && g.Why == ""}
+		facts.Ranking = append(facts.Ranking, place)
+	}
+	if ranked, err := f.rankProposals(); err == nil && len(ranked) > 0 { // what cannot be ranked was not reviewed
+		facts.Scores = purchasing.Digest(procedure.Map(ranked, func(r rules.Scored) string {
+			p, _ := f.findProposal(r.Bidder)
+			return fmt.Sprint(slices.Index(f.Proposals, p), ":", r.TotalShown)
+		}))
 	}
 	return facts
 }

@@ -29,7 +29,7 @@ func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Com
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
-		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
+		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce), Corrections: correctionRules(),
 	}
 }
 

@@ -49,6 +49,9 @@ func (k *checker) acceptanceDefaults() map[string]any {
 	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
+// farFactor is how many times larger or smaller than the approved amount a final amount must be to look mistyped.
+const farFactor = 3
+
 // checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields that no longer apply.
 func (k *checker) checkAcceptance() {
 	f := k.form
@@ -76,6 +79,9 @@ func (k *checker) checkAcceptance() {
 	k.derived["variance"] = k.withWarnings(summary)
 	if summary != "" {
 		k.Fine("small.variance", "final", "%s", summary)
+	}
+	if f.Final*farFactor <= f.Amount || f.Final >= f.Amount*farFactor {
+		k.Doubt("small.final_far", "final", "实际金额与批准的金额相差很大，请对照发票核对有没有多写、少写一位")
 	}
 }
 

@@ -21,6 +21,11 @@ type Facts struct {
 	LastDay    calendar.Date `json:"last_day"`
 	AcceptedOn calendar.Date `json:"accepted_on,omitzero"`
 	Overrun    bool          `json:"overrun,omitempty"` // the final sum is above the approved one
+
+	// Requested is the tier of the amount applied for, and OverrunTier the number of the tier of an overrun, or 0. A correction that
+	// changes either sends the case back.
+	Requested   Tier `json:"requested,omitzero"`
+	OverrunTier int  `json:"overrun_tier,omitempty"`
 }
 
 // Parse decodes a form strictly.

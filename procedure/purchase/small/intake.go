@@ -22,6 +22,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		Recheck: i.Recheck, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Corrections: i.correctionRules(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 	}
 }
 
@@ -106,8 +107,16 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	filing, err := Procedure().File(who, Facts{Title: f.Title, Host: street[0], Communities: f.Communities, Tier: total.tier, Fen: total.own,
-		LastDay: f.LastDay(), AcceptedOn: f.AcceptedOn, Overrun: total.own > f.Amount})
+	requested, err := c.totalOf(f, f.Amount)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	facts := Facts{Title: f.Title, Host: street[0], Communities: f.Communities, Tier: total.tier, Fen: total.own,
+		LastDay: f.LastDay(), AcceptedOn: f.AcceptedOn, Overrun: total.own > f.Amount, Requested: requested.tier}
+	if facts.Overrun {
+		facts.OverrunTier = total.tier.No
+	}
+	filing, err := Procedure().File(who, facts)
 	return filing, f.Title, err
 }
 

@@ -104,8 +104,15 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	for id, placed := range p.current {
 		days[id] = placed.Day
 	}
-	p.duties, err = noticeDuties(cal, form, events, days)
-	return p, err
+	if p.duties, err = noticeDuties(cal, form, events, days); err != nil {
+		return p, err
+	}
+	for _, n := range p.notices { // a correction notice goes where the corrected notice went
+		if of, has := p.duties[n.Corrects]; has {
+			p.duties[n.ID] = purchasing.NoticeDuty{Required: of.Required, Early: of.Early}
+		}
+	}
+	return p, nil
 }
 
 // invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded. For a lot's

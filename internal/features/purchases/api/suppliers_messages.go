@@ -37,7 +37,7 @@ type messageRef struct {
 var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发送"}
 
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
-var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
+var announcedNotices = []string{"change", "void", "result", "list", "nobody", procedure.NoticeOfCorrection}
 
 // NotifySuppliers queues a mail or an SMS for each supplier whom an event of the last recentFor concerns. A message only points to the
 // suppliers' pages. It does nothing if neither channel is configured.
@@ -188,7 +188,8 @@ func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.
 		return "请提交最后报价", "正在征集最后报价，" + rest.EndTime(until) + " 截止。", to, err
 	case e.Type == procedure.NoticePosted && slices.Contains(announcedNotices, kind):
 		to, err = s.participants(ctx, t)
-		subject = cmp.Or(map[string]string{"change": "有更正", "void": "已经终止", "nobody": "已经终止"}[kind], "已经公布结果")
+		subjects := map[string]string{"change": "有更正", procedure.NoticeOfCorrection: "有更正", "void": "已经终止", "nobody": "已经终止"}
+		subject = cmp.Or(subjects[kind], "已经公布结果")
 		return subject, subject + "。", to, err
 	case e.Type == procedure.ChildEnded && p.Case != "":
 		to, err = s.senderOf(ctx, t.Number, p.Case)

@@ -1,0 +1,197 @@
+package purchase
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// The groups of fields that a correction treats alike.
+var (
+	// termFields are what suppliers decide on. serviceDays are published with them, and entered again at the signing.
+	termFields = []string{"nature", "communities", "need", "qualifications", "steady", "channel", "start", "urgent", "deposit", "ceiling",
+		"no_consortia", "lots", "renewals", "reserve", "kept", "kept_small"}
+	serviceDays  = []string{"from", "until"}
+	noticeFields = append([]string{"open", "open_at", "sole", "change_was", "change"}, noticeScoringFields...)
+	// resultFields record the opening and the evaluation.
+	resultFields   = []string{"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note"}
+	contractFields = []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}
+)
+
+// correctionRules returns what follows when a value of a purchase is corrected. Only a tender goes back, from its opening to its
+// signing or its failure. Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that
+// were given online stay as they are, because the stage's own checks run again.
+func (i intake) correctionRules() procedure.CorrectionRules {
+	rules := procedure.CorrectionRules{
+		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
+		Names: []string{"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
+			"judges.name", "sheets.expert"},
+		Sections: [][]string{{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name}},
+		Consequences: []procedure.Consequence{{
+			Trigger:   procedure.Trigger{Fields: []string{"final_paper"}},
+			Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启",
+		}},
+		Finals: slices.Concat(termFinals(), recordFinals()),
+		FindFinals: purchasing.FinalOnceRegistered(i,
+			slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})...),
+		Retracted: listOutcomeNotices,
+		Instead:   "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
+	}
+	for _, change := range resultChanges() {
+		rules.Consequences = append(rules.Consequences,
+			procedure.Consequence{Trigger: change, Rework: &procedure.Rework{Stages: []string{Award.Name}}},
+			procedure.Consequence{Trigger: onlyWhen(change, isLetterOut), Confirmer: finance, Why: "通知书已经发出，更正会改变采购结果"})
+		rules.Finals = append(rules.Finals, procedure.Final{
+			Trigger: onlyWhen(change, isSigned),
+			Why:     "这样更正会改变采购结果，而合同已经签订", Basis: newBasis(lawBuy+"第四十六条、第五十条", "T"),
+			Instead: "请书面报告财政部门。合同不能继续履行的，在合同里点「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
+		})
+	}
+	return rules
+}
+
+// resultChanges returns the corrections that change the course of the current tender: whether enough suppliers have qualified, who
+// is first at which price, and the rest of the order once the tender has gone beyond the first.
+func resultChanges() []procedure.Trigger {
+	return []procedure.Trigger{
+		{Facts: []string{"enough"}, Once: oncePassedInTender(Opening)},
+		{Facts: []string{"first"}, Once: oncePassedInTender(Evaluation)},
+		{Facts: []string{"order"}, Once: isBeyondFirstPlace},
+	}
+}
+
+// termFinals returns the points of no return of what an invitation publishes.
+func termFinals() []procedure.Final {
+	basis := newBasis(lawDetail+"第三十一条：采购文件发出以后，用澄清、修改的办法改变", "T")
+	const why = "采购公告已经发布，供应商按它作了准备"
+	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, []string{"budget"}), Once: areTermsPublished}
+	days := procedure.Trigger{Fields: serviceDays, Once: func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) }}
+	return []procedure.Final{
+		{
+			Trigger: procedure.Trigger{Fields: termFields, Once: onceForm(Form.IsRenewal)},
+			Why:     "续签沿用原来采购的内容", Basis: newBasis(lawRenewal, "T"), Instead: "内容要改的，请不再续签，另行采购",
+		},
+		{
+			Trigger: onlyWhen(published, hasRoundEnded),
+			Why:     why, Basis: basis, Instead: "这一次没有成交，请在「重新采购」和新的采购公告里填写正确的内容",
+		},
+		{
+			Trigger: onlyWhen(published, procedure.OncePassed(Notice.Name)),
+			Why:     why, Basis: basis, Instead: "请按公告的内容签订和履行合同。确实不能履行的，请书面报告财政部门；已经签订的在合同里解除，再另行采购",
+		},
+		{
+			Trigger: published, Why: why, Basis: basis,
+			Instead: "响应截止以前，需求、最高限价、评审办法和截止时间可以在「澄清和修改」里改；其他情况请撤销这次采购，按正确的内容重新发起",
+		},
+		{Trigger: days, Why: why, Basis: basis, Instead: "服务期限可以在「签订合同」时顺延或者缩短，没有成交的在「重新采购」时改"},
+		{
+			Trigger: procedure.Trigger{Fields: []string{"title", "item", "budget_line", "contact", "place", "agency"}, Once: areLotsOpened},
+			Why:     "各采购包已经另立办件", Basis: newBasis("本平台设定：采购包各有自己的申请表", "D"),
+			Instead: "请到各采购包的办件里更正；联系人和开标地点也可以在「澄清和修改」里一次改完",
+		},
+	}
+}
+
+// recordFinals returns the points of no return of what the opening, the evaluation and the service record.
+func recordFinals() []procedure.Final {
+	ended := func(stage procedure.Stage, fields ...string) procedure.Final {
+		isEnded := func(p procedure.Progress) bool { return lastRoundEnd(p) > purchasing.LastExit(p.History, stage.Name) }
+		return procedure.Final{
+			Trigger: procedure.Trigger{Fields: fields, Once: isEnded},
+			Why:     "那一次采购已经终止", Basis: newBasis(lawBuy+"第三十七条：废标后重新组织采购", "T"), Instead: "请重新采购，供应商可以再次参加",
+		}
+	}
+	return []procedure.Final{
+		ended(Opening, "bidders", "final_paper"),
+		ended(Evaluation, Evaluation.Asks...),
+		{
+			Trigger: procedure.Trigger{Fields: []string{"final_day", "final_at"}},
+			Why:     "供应商已经按这个时间得到通知", Basis: newBasis("本平台设定：报价按通知的时间开启", "D"),
+			Instead: "送交评审报告以前，再办理一次「" + FinalCall.Title + "」就可以改时间；以后的以实际通知的为准",
+		},
+		purchasing.FinalAsBooked("checked", "terminated_on"),
+	}
+}
+
+// onlyWhen returns t with a further condition. t must have one.
+func onlyWhen(t procedure.Trigger, also procedure.Condition) procedure.Trigger {
+	once := t.Once
+	t.Once = func(p procedure.Progress) bool { return once(p) && also(p) }
+	return t
+}
+
+func onceForm(holds func(Form) bool) procedure.Condition {
+	return func(p procedure.Progress) bool {
+		f, err := Parse(p.Form)
+		return err == nil && holds(f)
+	}
+}
+
+// tenderStart returns the position among the events of the last invitation; 0: there is none.
+func tenderStart(p procedure.Progress) int { return purchasing.LastNotice(p.History, NoticeStart) }
+
+// oncePassedInTender returns the condition that a stage has been answered since the last invitation.
+func oncePassedInTender(stage procedure.Stage) procedure.Condition {
+	return func(p procedure.Progress) bool { return purchasing.LastExit(p.History, stage.Name) > tenderStart(p) }
+}
+
+// lastRoundEnd returns the position of the last event after which a tender cannot be resumed: the buyer's decision on how to go on,
+// or a ruling that orders a new tender. It returns 0 if there is none.
+func lastRoundEnd(p procedure.Progress) int {
+	end := purchasing.LastExit(p.History, Again.Name)
+	for _, remedy := range p.Outcomes {
+		if remedy.Outcome != nil && remedy.Outcome.Asks == Anew {
+			end = max(end, remedy.Index)
+		}
+	}
+	return end
+}
+
+// hasRoundEnded reports whether the last stage of the tender that the case has come to is the one after its failure.
+func hasRoundEnded(p procedure.Progress) bool {
+	again := purchasing.LastEntry(p.History, Again.Name)
+	return again > tenderStart(p) && again > purchasing.LastEntry(p.History, Award.Name)
+}
+
+// areTermsPublished reports whether an invitation binds the purchase. It ceases to when the next tender is being prepared.
+func areTermsPublished(p procedure.Progress) bool {
+	return tenderStart(p) > 0 && (!oncePassedInTender(Again)(p) || p.IsStageOpen(Losers.Name) || p.Closing != nil)
+}
+
+func areLotsOpened(p procedure.Progress) bool {
+	return slices.ContainsFunc(p.Children, func(c procedure.ChildNews) bool { return lotOf(c.Key) > 0 })
+}
+
+// isBeyondFirstPlace reports whether the current tender has been evaluated, and its first candidate has dropped out.
+func isBeyondFirstPlace(p procedure.Progress) bool {
+	if !oncePassedInTender(Evaluation)(p) {
+		return false
+	}
+	for _, t := range slices.Backward(p.Tasks) {
+		if place := candidateOf(t.Opened); place > 0 && t.Index > tenderStart(p) {
+			return place > 1 || hasRoundEnded(p)
+		}
+	}
+	return false
+}
+
+// isLetterOut reports whether the current tender has notified a winner, under the law on government procurement.
+func isLetterOut(p procedure.Progress) bool {
+	return oncePassedInTender(Notice)(p) && onceForm(func(f Form) bool { return UnderProcurementLaw(f.Channel) })(p)
+}
+
+// isSigned reports whether the case has a signed contract that no ruling has cancelled.
+func isSigned(p procedure.Progress) bool {
+	since := max(purchasing.LastEntry(p.History, Award.Name), purchasing.LastEntry(p.History, Again.Name))
+	return slices.ContainsFunc(p.Exits, func(e procedure.StageExit) bool {
+		return e.Stage == Signature.Name && e.Answer == procedure.Submit && e.Index > since
+	})
+}
+
+// listOutcomeNotices returns the results and the cancellation that the current tender has published.
+func listOutcomeNotices(p procedure.Progress) []procedure.PostedNotice {
+	return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool {
+		return n.Index < tenderStart(p) || awardedPlace(n.What) == 0 && n.What != NoticeVoid
+	})
+}

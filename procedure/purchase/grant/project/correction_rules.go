@@ -1,0 +1,28 @@
+package project
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// correctionRules returns what follows when a value of a project is corrected. Other instalments or days send the case back to its
+// first payment.
+func (i intake) correctionRules() procedure.CorrectionRules {
+	return procedure.CorrectionRules{
+		Sections: [][]string{{Agreement.Name, First.Name, Midterm.Name, Mending.Name, Second.Name, Opinion.Name, Acceptance.Name, Rework.Name}},
+		Consequences: []procedure.Consequence{
+			{Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}}, Rework: &procedure.Rework{}},
+		},
+		Finals: []procedure.Final{
+			{
+				Trigger: procedure.Trigger{Fields: []string{"call", "place", "fen"}},
+				Why:     "这些内容取自已经公布的资助名单", Basis: grant.PlatformBasis("项目按资助名单立项"),
+				Instead: "不应资助的，在「" + Agreement.Title + "」里登记放弃；已经签订的，办理「" + Termination.Title + "」",
+			},
+			purchasing.FinalAsBooked("checked", "heard", "satisfied", "spent"),
+		},
+		FindFinals: purchasing.FinalOnceRegistered(i, Agreement.Asks...),
+		Instead:    "项目已经转入结算，请按实际的支出结算",
+	}
+}

@@ -1,0 +1,53 @@
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// Lapse says which reviews no longer hold, because the last answer has rewritten what they approved
+// (政府采购需求管理办法 art. 34: the documents follow the need that has passed the reviews).
+type Lapse struct {
+	Reviews bool `json:"reviews,omitempty"` // of the counsel and the review group
+	Funding bool `json:"funding,omitempty"` // also the finance department's
+}
+
+// findLapse compares the form that answers a stage with the stored one. Only the stages after the reviews can make them lapse.
+func (f Form) findLapse(stage string, stored Form) Lapse {
+	if stage != Again.Name && stage != Invitation.Name {
+		return Lapse{}
+	}
+	funding := f.Budget != stored.Budget || oneLine(f.BudgetLine) != oneLine(stored.BudgetLine)
+	return Lapse{Reviews: funding || !slices.Equal(f.reviewedContent(), stored.reviewedContent()), Funding: funding}
+}
+
+// reviewedContent returns what is bought, for whom and from whom, without differences of spacing or of the communities' order.
+func (f Form) reviewedContent() []string {
+	content := append([]string{oneLine(f.Need), oneLine(f.Qualifications)}, slices.Sorted(slices.Values(f.Communities))...)
+	for _, lot := range f.Lots {
+		content = append(content, oneLine(lot.Need))
+	}
+	return content
+}
+
+// loadLapse returns the reviews that lapse if the filer answers with the form f.
+func (i intake) loadLapse(ctx context.Context, f Form, who procedure.Filer) (Lapse, error) {
+	if who.Case == "" {
+		return Lapse{}, nil
+	}
+	stored, err := purchasing.ReadForm[Form](ctx, i, who.Case, Kind)
+	if err != nil || stored == nil {
+		return Lapse{}, err
+	}
+	return f.findLapse(who.Stage, *stored), nil
+}
+
+// warnOfLapse tells the user that an answer to a stage leads to new reviews.
+func (k *checker) warnOfLapse(stage procedure.Stage) {
+	if k.Case != "" && k.form.findLapse(stage.Name, k.Stored).Reviews {
+		k.Warn("purchase.review_again", "need", "需求、资格要求、社区、采购包或者预算与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
+	}
+}

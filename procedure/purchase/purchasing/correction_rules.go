@@ -1,0 +1,80 @@
+package purchasing
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// FinalOnceRegistered returns a CorrectionRules.FindFinals for fields that the contract ledger copies. They cannot be corrected while
+// the case has a contract in the ledger.
+func FinalOnceRegistered(books Books, fields ...string) func(context.Context, string) ([]procedure.Final, error) {
+	return func(ctx context.Context, number string) ([]procedure.Final, error) {
+		book, err := books.ContractBook(ctx, number)
+		if procedure.AsError(err) == nil && (err != nil || book == nil) { // a damaged book is registered too
+			return nil, err
+		}
+		return []procedure.Final{{
+			Trigger: procedure.Trigger{Fields: fields},
+			Why:     "合同已经按这些内容登记在合同台账里", Basis: procedure.Basis{Text: "本平台设定：办件须与合同台账一致", Tag: "D"},
+			Instead: "请先在合同里点「作废登记」，更正以后重新登记。已经验收、付款而不能作废的，以台账为准，请写书面说明与档案一同保存",
+		}}, nil
+	}
+}
+
+// FinalAsBooked returns the point of no return of fields that a case takes from the contract ledger.
+func FinalAsBooked(fields ...string) procedure.Final {
+	return procedure.Final{
+		Trigger: procedure.Trigger{Fields: fields},
+		Why:     "这些内容取自合同台账", Basis: procedure.Basis{Text: "本平台设定：办件和公告须与合同台账一致", Tag: "D"},
+		Instead: "请在合同的「经过」里冲销、重新登记，再办理「更正验收和支付」。已经不能冲销的，请写书面说明与档案一同保存",
+	}
+}
+
+// GoesBack reports whether an event is a correction that sends its case back.
+func GoesBack(e procedure.Event) bool {
+	var made procedure.Corrected
+	return e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &made) == nil && made.GoesBack
+}
+
+// Digest returns a short fingerprint of some values, by which a workflow sees that they have changed without holding them.
+func Digest(values ...any) string {
+	sum := sha256.Sum256(fmt.Appendln(nil, values...))
+	return hex.EncodeToString(sum[:4])
+}
+
+// LastExit returns the position among the events at which the case last left a stage with an answer; 0: it never has.
+func LastExit(h procedure.History, stage string) int {
+	for _, e := range slices.Backward(h.Exits) {
+		if e.Stage == stage {
+			return e.Index
+		}
+	}
+	return 0
+}
+
+// LastEntry returns the position among the events at which the case last came to a stage; 0: it never has.
+func LastEntry(h procedure.History, stage string) int {
+	for _, e := range slices.Backward(h.Entries) {
+		if e.Stage == stage {
+			return e.Index
+		}
+	}
+	return 0
+}
+
+// LastNotice returns the position among the events of the last notice with the code what; 0: there is none. A notice that an
+// operator has posted again does not count.
+func LastNotice(h procedure.History, what string) int {
+	for _, n := range slices.Backward(h.Notices) {
+		if n.What == what && n.Actor.User == "" {
+			return n.Index
+		}
+	}
+	return 0
+}

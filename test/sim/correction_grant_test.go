@@ -1,0 +1,73 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// proposalRows returns two proposals on paper, of which the first n have passed the screening.
+func proposalRows(n int) (rows []Object) {
+	for i, name := range paperBidders[:2] {
+		rows = append(rows, Object{"name": name, "title": "探访", "price": 50_000_00, "passed": i < n, "why": "材料不全"})
+	}
+	return rows
+}
+
+// proposalSheets returns the sheets of three judges, who give the proposals 90 and 80 points. The very first mark is typed as first.
+func proposalSheets(first string) (sheets []Object) {
+	for _, judge := range threeJudges {
+		for i, marks := range []string{"90", "80"} {
+			sheets = append(sheets, Object{"expert": judge["name"], "bidder": paperBidders[i], "marks": marks, "total": marks})
+		}
+	}
+	sheets[0]["marks"], sheets[0]["total"] = first, first
+	return sheets
+}
+
+func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.w.Actor(s.street, procedure.StreetHead)
+		from := s.w.Today().AddDays(60)
+		c := mustFile(s.clerk(), "grant", Object{
+			"title": "公益创投", "needs": []Object{{"community": s.w.CommunitiesOf(s.street)[0].Code, "field": "为老", "text": "独居老人没有人说话"}},
+			"budget": 60_000_00, "source": "社区公益金", "ceiling": 50_000_00, "expected": 2, "conditions": "依法登记。",
+			"from": from.String(), "until": from.AddDays(200).String(), "criteria": []Object{{"name": "切合需求", "most": 100}},
+		})
+		s.answer(c, "approval", "agree", nil).Must()
+		s.answer(c, "notice", "publish", Object{"last": s.w.Today().AddDays(20).String()}).Must()
+		s.requireFinal(c, Object{"ceiling": 40_000_00}, "更正征集公告")
+		s.answer(c, "screening", "submit", Object{"proposals": proposalRows(1)}).Must()
+		require.Equal(t, []string{"few"}, openStageNames(c))
+		s.correctAndConfirm(c, Object{"proposals": proposalRows(2)}, procedure.StreetHead)
+		require.Equal(t, []string{"review"}, openStageNames(c))
+
+		decide := func(grants ...Object) {
+			s.answer(c, "selection", "submit", Object{"grants": grants}).Must()
+			s.answer(c, "decision", "agree", nil).Must()
+		}
+		judges := []Object{{"name": "评一"}, {"name": "评二"}, {"name": "评三"}}
+		s.answer(c, "review", "submit", Object{"judges": judges, "sheets": proposalSheets("9")}).Must()
+		decide(Object{"name": "示例-乙", "points": "80.00", "fen": 50_000_00}, Object{"name": "示例-甲", "points": "63.00", "fen": 0})
+		s.answer(c, "objections", "agree", Object{"answers": "没有异议。"}).Must()
+		s.correctAndConfirm(c, Object{"sheets": proposalSheets("90")}, procedure.StreetHead)
+		require.Equal(t, []string{"selection"}, openStageNames(c))
+		requireWords(t, noticeTexts(c, procedure.NoticeOfCorrection)[0], "拟资助名单", "公告作废")
+		decide(Object{"name": "示例-甲", "points": "90.00", "fen": 50_000_00}, Object{"name": "示例-乙", "points": "80.00", "fen": 0})
+		requireWords(t, noticeTexts(c, "list")[1], "1. 示例-甲")
+		require.Empty(t, openStageNames(c), "the new list is on display")
+		s.answer(c, "objections", "agree", Object{"answers": "没有异议。"}).Must()
+		s.answer(c, "result", "publish", nil).Must()
+		s.requireFinal(c, Object{"sheets": proposalSheets("9")}, "终止项目")
+
+		project := s.w.Case(EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
+		mid := from.AddDays(100)
+		s.answer(project, "agreement", "submit", Object{"communities": []string{s.w.CommunitiesOf(s.street)[0].Code}, "from": from.String(),
+			"until": from.AddDays(200).String(), "mid": mid.String(), "first": 0, "second": 30_000_00, "rest": 20_000_00}).Must()
+		require.Empty(t, openStageNames(project))
+		s.correctAndConfirm(project, Object{"first": 20_000_00, "second": 10_000_00}, procedure.StreetHead)
+		require.Equal(t, []string{"first"}, openStageNames(project))
+	})
+}

@@ -1,0 +1,342 @@
+package sim
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/sampleform"
+	"gongzhi/procedure"
+)
+
+var paperBidders = []string{"示例-甲", "示例-乙", "示例-丙"}
+
+// paperRows returns a row for each of paperBidders, with the prices 900,000, 901,000 and 902,000 yuan and the fields of its index.
+func paperRows(fields func(i int) Object) (rows []Object) {
+	for i, name := range paperBidders {
+		rows = append(rows, sampleform.Override(Object{"name": name, "price": 900_000_00 + i*1_000_00}, fields(i)))
+	}
+	return rows
+}
+
+// qualified returns the record of the opening, in which the first n bidders have passed.
+func qualified(n int) []Object {
+	return paperRows(func(i int) Object { return Object{"passed": i < n} })
+}
+
+// markSheets returns the sheets of threeJudges, who give the bidders 70, 65 and 60 points. The very first mark is typed as first.
+func markSheets(first int) (sheets []Object) {
+	for _, judge := range threeJudges {
+		for i, name := range paperBidders {
+			sheets = append(sheets, Object{"expert": judge["name"], "bidder": name, "marks": fmt.Sprint(70 - 5*i), "total": fmt.Sprint(70 - 5*i)})
+		}
+	}
+	sheets[0]["marks"], sheets[0]["total"] = fmt.Sprint(first), fmt.Sprint(first)
+	return sheets
+}
+
+func paperOffers() []Object { return paperRows(func(int) Object { return nil }) }
+
+// reportWith plays a 磋商 to its report, whose first mark is typed as first.
+func (s *scriptedTender) reportWith(first int) {
+	s.announce(nil)
+	s.answer(s.c, "open", "submit", Object{"bidders": qualified(3)}).Must()
+	s.answer(s.c, "report", "submit", Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(first)}).Must()
+}
+
+// correctAndConfirm has the clerk correct values, and expects these posts to confirm.
+func (s *scriptedTender) correctAndConfirm(c *Case, values Object, confirmers ...procedure.Role) {
+	s.Helper()
+	preview := previewCorrection(c, s.clerk(), values)
+	require.True(s, preview.OK, "%v", preview.Findings)
+	require.ElementsMatch(s, confirmers, confirmingRoles(preview))
+	correct(c, s.clerk(), values).Must()
+	confirmCorrection(c)
+}
+
+func (s *scriptedTender) requireFinal(c *Case, values Object, remedy string) {
+	s.Helper()
+	r := correct(c, s.clerk(), values)
+	s.refused(r, "correction.final")
+	require.Contains(s, string(r.Body), remedy)
+}
+
+// passReviews has the counsel and the review group agree, and expects that the finance department is not asked.
+func (s *scriptedTender) passReviews() {
+	s.Helper()
+	for _, stage := range []string{"counsel", "general", "focused"} {
+		require.Equal(s, []string{stage}, openStageNames(s.c))
+		s.answer(s.c, stage, "agree", nil).Must()
+	}
+}
+
+func (s *scriptedTender) sign(fen int64, fields Object) {
+	s.task(s.c, "signed")
+	terms := Object{"signed_on": s.w.Today().String(), "parts": []Object{{"day": s.c.Form()["until"], "price": fen}}}
+	s.answer(s.c, "signed", "submit", sampleform.Override(terms, fields)).Must()
+}
+
+func (s *scriptedTender) requireCandidate(subject string) {
+	s.Helper()
+	require.Equal(s, []string{"decide"}, openStageNames(s.c))
+	head := s.w.Actor(s.street, procedure.StreetHead)
+	require.Contains(s, string(head.Get("/tasks/"+openTask(s.c, "decide").ID).Must().Body), subject)
+}
+
+func TestAMiscopiedMarkChangesTheCandidateAndNotTheReport(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(7)
+		s.requireCandidate("第 1 名候选供应商：示例-乙")
+		correct(s.c, s.clerk(), Object{"sheets": markSheets(70)}).Must()
+		s.refused(s.answer(s.c, "decide", "agree", nil), "correction.holds")
+		s.w.Advance(s.w.Now().AddDate(0, 0, 14))
+		s.w.Observe()
+		require.False(t, s.c.At("result"), "the head's silence does not count meanwhile")
+
+		confirmCorrection(s.c)
+		s.requireCandidate("第 1 名候选供应商：示例-甲")
+		require.Contains(t, s.c.Form()["ranking"], "1. 示例-甲 900,000.00 元，90.00 分")
+		s.award(s.c)
+		requireWords(t, noticeTexts(s.c, "result-1")[0], "供应商名称：示例-甲")
+		require.Empty(t, noticeTexts(s.c, procedure.NoticeOfCorrection))
+	})
+}
+
+func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(7)
+		s.award(s.c)
+		s.answer(s.c, "bond_losers", "submit", nil).Must()
+		s.task(s.c, "signed")
+		s.correctAndConfirm(s.c, Object{"sheets": markSheets(70)}, procedure.PurchaseOffice)
+		s.requireCandidate("第 1 名候选供应商：示例-甲")
+		retraction := noticeTexts(s.c, procedure.NoticeOfCorrection)
+		require.Len(t, retraction, 1)
+		require.NotContains(t, requireWords(t, retraction[0], "公告作废"), "示例-甲", "the head has not decided yet")
+
+		s.award(s.c)
+		published := s.w.Today()
+		requireWords(t, noticeTexts(s.c, "result-1")[1], "供应商名称：示例-甲", "开标或者评审的记录经更正")
+		requireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_losers").ID).Must().Body), "原成交供应商示例-乙以外各家的")
+		requireWords(t, s.public("/cg/"+s.c.Number), "已作废", "更正公告")
+		s.task(s.c, "signed")
+		require.True(t, s.w.Today().After(addWorkingDays(published, 8)), "the result can be challenged again")
+		awards := s.openData(s.c).last(s.c.Number).Awards.String()
+		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`, awards)
+
+		s.correctAndConfirm(s.c, Object{"title": "居家养老服务"}, procedure.PurchaseReview)
+		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`, s.openData(s.c).last(s.c.Number).Awards.String(), "the void result keeps its winner")
+		s.sign(900_000_00, nil)
+		s.requireFinal(s.c, Object{"sheets": markSheets(7)}, "解除合同")
+		s.correctAndConfirm(s.c, Object{"sheets": markSheets(69)}, procedure.StreetHead)
+	})
+}
+
+func TestACorrectedPriceIsPublishedAndSigned(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(nil)
+		s.answer(s.c, "open", "submit", Object{"bidders": qualified(3)}).Must()
+		offers := paperOffers()
+		offers[0]["price"] = 809_000_00
+		s.answer(s.c, "report", "submit", Object{"offers": offers, "judges": threeJudges, "sheets": markSheets(70)}).Must()
+		s.award(s.c)
+		s.correctAndConfirm(s.c, Object{"offers": paperOffers()}, procedure.PurchaseOffice)
+		s.award(s.c)
+		requireWords(t, noticeTexts(s.c, "result-1")[1], "900,000.00 元", "作废")
+		s.sign(900_000_00, nil)
+	})
+}
+
+func TestCandidatesWhoHaveDroppedOutStayOut(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(70)
+		s.answer(s.c, "decide", "next", nil).Must()
+		sheets := markSheets(70)
+		sheets[1]["marks"], sheets[1]["total"] = "40", "40"
+		s.correctAndConfirm(s.c, Object{"sheets": sheets}, procedure.StreetHead)
+		s.requireCandidate("第 2 名候选供应商：示例-丙")
+	})
+}
+
+func TestATenderThatFailedByASlipIsResumed(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(nil)
+		s.answer(s.c, "open", "submit", Object{"bidders": qualified(1)}).Must()
+		require.ElementsMatch(t, []string{"bond_losers", "again"}, openStageNames(s.c))
+		s.correctAndConfirm(s.c, Object{"bidders": qualified(3)}, procedure.StreetHead)
+		require.Equal(t, []string{"report"}, openStageNames(s.c))
+		requireWords(t, noticeTexts(s.c, procedure.NoticeOfCorrection)[0], "终止公告", "公告作废")
+
+		s.answer(s.c, "report", "submit", Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(70)}).Must()
+		s.award(s.c)
+		require.Equal(t, []string{"bond_losers"}, openStageNames(s.c))
+		require.Contains(t, s.openData(s.c).last(s.c.Number).Awards.String(), "示例-甲", "it is still the first tender")
+	})
+}
+
+func TestAMisspeltBidderIsCorrectedEverywhereWithoutGoingBack(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(70)
+		s.award(s.c)
+		task := s.task(s.c, "signed").ID
+		bidders := qualified(3)
+		bidders[0]["name"] = "示例-申"
+		s.correctAndConfirm(s.c, Object{"bidders": bidders}, procedure.StreetHead)
+		require.Equal(t, task, openTask(s.c, "signed").ID)
+		require.NotContains(t, fmt.Sprint(s.c.Form()), "示例-甲")
+		requireWords(t, noticeTexts(s.c, procedure.NoticeOfCorrection)[0], "原为：供应商名称：示例-甲", "现为：供应商名称：示例-申")
+		s.sign(900_000_00, nil)
+		s.answer(s.c, "contract_notice", "publish", nil).Must()
+		requireWords(t, noticeTexts(s.c, "contract")[0], "供应商（乙方）：示例-申")
+	})
+}
+
+func TestASealedPriceIsNotOvertyped(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.open(Object{"weight": 15, "deduction": 10})
+		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
+		cheaper := scriptedReport(func(_ Object, o []Object) { o[1]["price"] = 230_000_000 })
+		s.refused(correct(s.c, s.clerk(), Object{"offers": cheaper["offers"]}), "purchase.price")
+
+		s.award(s.c)
+		better := scriptedReport(func(_ Object, o []Object) { o[1]["points"] = "420" })
+		s.correctAndConfirm(s.c, Object{"offers": better["offers"]}, procedure.PurchaseOffice)
+		s.award(s.c)
+		requireWords(t, s.page(0), "贵单位成交")
+		requireWords(t, s.page(1), "贵单位的成交结果已经作废")
+	})
+}
+
+func TestAContractIsCorrectedUntilItIsRegistered(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(70)
+		s.award(s.c)
+		from, until := s.w.Today().AddDays(20), s.w.Today().AddDays(300)
+		s.sign(0, Object{"contract_no": "HT-7", "pay_within": 3, "from": from.AddDays(10).String(), "until": until.String(),
+			"parts": []Object{{"day": until.String(), "price": 900_000_00}}})
+		bidders := qualified(3)
+		bidders[0]["code"] = scriptedFirms[0].code
+		s.correctAndConfirm(s.c, Object{"bidders": bidders}, procedure.StreetHead)
+		s.correctAndConfirm(s.c, Object{"contract_no": "HT-1", "pay_within": 30, "from": from.String()})
+		require.True(t, from.Start().Equal(*s.c.Waiting("begin").Until))
+		requireWords(t, string(s.registerContract(nil).Must().Body), "HT-1")
+		s.requireFinal(s.c, Object{"pay_within": 20}, "作废登记")
+	})
+}
+
+func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.c = mustFile(s.clerk(), "purchase", s.talksForm(nil))
+		s.answer(s.c, "voices", "agree", nil).Must()
+		s.correctAndConfirm(s.c, Object{"budget": 950_000_00})
+		survey := Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。", "title": "助餐", "budget": 300_000_00}
+		s.refused(s.answer(s.c, "need", "submit", survey), "rules.bond_too_high")
+		survey["budget"] = 940_000_00
+		s.answer(s.c, "need", "submit", survey).Must()
+		require.Equal(t, "助餐", s.c.Case.Title)
+		s.answer(s.c, "funding", "accept", nil).Must()
+		s.answer(s.c, "counsel", "agree", nil).Must()
+		s.answer(s.c, "intent", "publish", nil).Must()
+		s.answer(s.c, "general", "agree", nil).Must()
+		s.answer(s.c, "focused", "agree", nil).Must()
+
+		s.correctAndConfirm(s.c, Object{"budget": 930_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel, procedure.PurchaseReview)
+		requireWords(t, noticeTexts(s.c, procedure.NoticeOfCorrection)[0], "采购意向", "现为")
+		require.Len(t, noticeTexts(s.c, "need"), 1)
+		s.correctAndConfirm(s.c, Object{"urgent": true, "start": s.w.Today().String()}, procedure.PurchaseOffice, procedure.PurchaseReview)
+		require.Equal(t, []string{"start"}, openStageNames(s.c), "an urgent purchase does not wait")
+
+		s.answer(s.c, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
+		requireWords(t, noticeTexts(s.c, "start")[0], "930,000.00 元")
+		s.requireFinal(s.c, Object{"budget": 920_000_00}, "澄清和修改")
+	})
+}
+
+func TestReviewsLapseWhenANewTenderRewritesTheNeed(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(Object{"deposit": 0})
+		s.answer(s.c, "open", "submit", Object{"bidders": qualified(1)}).Must()
+		s.answer(s.c, "again", "submit", Object{"start": s.w.Today().String(), "qualifications": "只许本街道的单位"}).Must()
+		s.requireFinal(s.c, Object{"bidders": qualified(3)}, "重新采购")
+		require.Equal(t, []string{"counsel"}, openStageNames(s.c))
+		act(s.w.Actor(s.street, procedure.StreetCounsel), openTask(s.c, "counsel").ID,
+			Object{"action": "answer", "answer": "return", "return_to": "need", "mode": "rerun", "opinion": "不得限定地域。"}).Must()
+		s.answer(s.c, "need", "submit", Object{"qualifications": ""}).Must()
+		s.answer(s.c, "funding", "accept", nil).Must()
+		s.passReviews()
+		require.Equal(t, []string{"start"}, openStageNames(s.c))
+	})
+}
+
+func TestLotsAddedToTheInvitationAreReviewedFirst(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.prepare(s.talksForm(nil))
+		notice := Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10, "lots": twoLots()}
+		s.answer(s.c, "start", "publish", notice).Must()
+		require.Empty(t, noticeTexts(s.c, "start"))
+		s.passReviews()
+		s.answer(s.c, "start", "publish", notice).Must()
+		require.Len(t, noticeTexts(s.c, "start"), 1)
+		_, lots := s.lots()
+		s.requireFinal(s.c, Object{"title": "养老服务"}, "各采购包")
+		s.awardTo(lots[0], 600_000_00)
+	})
+}
+
+func TestTheDeadlinesOfALetterFollowItsCorrectedDay(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(70)
+		s.award(s.c)
+		received := s.w.Today()
+		s.w.Advance(addWorkingDays(received, 2).Start())
+		letter := s.challengeOnPaper("outcome")
+		s.correctAndConfirm(letter, Object{"received": received.String()})
+		require.True(t, addWorkingDays(received, 7).End().Equal(*openTask(letter, "answer").Due))
+		s.requireFinal(letter, Object{"purchase": "CG-1"}, "另行登记")
+	})
+}
+
+func TestACorrectedAmountGetsTheApprovalsOfItsTier(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(800, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.correctAndConfirm(c, Object{"amount": 80_000_00, "quotes": otherQuotes(81_000, 82_000),
+			"from": s.w.Today().AddDays(20).String(), "until": s.w.Today().AddDays(30).String()}, procedure.StreetHead)
+		require.Equal(t, []string{"meeting"}, openStageNames(c))
+		s.answer(c, "meeting", "agree", nil).Must()
+		s.task(c, "signing")
+		requireWords(t, noticeTexts(c, "choice")[0], "80,000.00 元")
+	})
+}
+
+func TestACorrectedFinalAmountAboveTheApprovedOneIsApproved(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(3000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 400).Must()
+		require.Contains(t, string(s.clerk().Get("/cases/"+c.Number).Must().Body), "small.final_far")
+		payment := openTask(c, "payment").ID
+		s.correctAndConfirm(c, Object{"final": 2900_00})
+		require.Equal(t, payment, openTask(c, "payment").ID)
+
+		s.correctAndConfirm(c, Object{"final": 4000_00, "why_over": "临时加了话筒"}, procedure.StreetHead)
+		require.Equal(t, []string{"overrun_approval"}, openStageNames(c))
+		s.answer(c, "overrun_approval", "agree", nil).Must()
+		s.pay(c, "0012").Must()
+		require.Equal(t, "验收合格，已支付 4,000.00 元", c.Case.Result)
+	})
+}
+
+func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(4000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 400).Must()
+		s.pay(c, "0012").Must()
+		s.correctAndConfirm(c, Object{"final": 4000_00}, procedure.StreetHead)
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.NotContains(t, requireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
+		require.Contains(t, s.file(500, nil).Form()["assessment"], "合计 4,500.00 元")
+	})
+}

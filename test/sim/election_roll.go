@@ -111,7 +111,7 @@ func (e *electionRun) named(row Object, nameField, numberField string, p *electo
 }
 
 func (e *electionRun) place(t *Turn) {
-	if t.Skip { // it is published, and open for changes
+	if t.Skip = t.Task.Subject != ""; t.Skip { // it is published, and open for changes
 		return
 	}
 	w, f := e.W, e.form()
@@ -139,7 +139,7 @@ func (e *electionRun) place(t *Turn) {
 func (e *electionRun) proxies(t *Turn) {
 	const maxProxies = 3
 	w := e.W
-	if t.Skip || e.scenario["no proxies"] { // nobody looks at the task
+	if t.Task.Subject != "" || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
 		t.Skip = true
 		return
 	}

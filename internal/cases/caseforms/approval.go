@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	_ "embed"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -121,7 +122,9 @@ func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 		a.Seals = []string{"承办单位"}
 	}
 	for _, file := range d.Filing.Attachments {
-		a.Attachments = append(a.Attachments, file.Name)
+		if !isReplaced(of.Procedure, d.Filing, file.ID) {
+			a.Attachments = append(a.Attachments, file.Name)
+		}
 	}
 	for _, v := range d.Deadlines {
 		a.Deadlines = append(a.Deadlines, newDeadlineRow(v))
@@ -132,6 +135,14 @@ func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 	}
 	a.Lines, a.Corrections = f.formatFields(d.Filing.Form), f.listCorrections(d.Filing.Versions)
 	return a, nil
+}
+
+// isReplaced reports whether a file was in an earlier version of the form, and is not in the current one.
+func isReplaced(p procedure.Procedure, filing cases.FilingView, id string) bool {
+	isIn := func(form json.RawMessage) bool {
+		return slices.Contains(record.AppendAttachmentIDs(nil, p.Attachments(form)), id)
+	}
+	return !isIn(filing.Form) && slices.ContainsFunc(filing.Versions, func(v record.FormVersion) bool { return isIn(v.Form) })
 }
 
 // describeProgress returns a case's state and current stages, without the days left, which would not stay true on a printout.

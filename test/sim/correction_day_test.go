@@ -124,7 +124,9 @@ func TestMovingTheServiceIntoAnotherYearIsCheckedForSplitting(t *testing.T) {
 		term := func(year int) Object {
 			return Object{"from": fmt.Sprintf("%d-12-01", year), "until": fmt.Sprintf("%d-10-31", year+1)}
 		}
-		purchaseIn := func(year int) Object { return sampleform.Override(s.purchaseForm(Object{"budget": 150_000_000}), term(year)) }
+		purchaseIn := func(year int) Object {
+			return sampleform.Override(s.purchaseForm(Object{"budget": 150_000_000}), term(year))
+		}
 		mustFile(s.clerk(), "purchase", purchaseIn(year))
 		s.prepare(purchaseIn(year + 1))
 

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 )
 
 // ending is what a run has left behind, as people read it.
@@ -55,13 +56,17 @@ func (w *World) readDocuments(number string) map[string][]string {
 			documents[d.Kind] = append(documents[d.Kind], readSentences(r.Body)...)
 		}
 	}
+	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
+	documents["notice"] = splitSentences(strings.Join(procedure.Map(documents["notice"], splitCells), "\n"))
 	return documents
 }
 
+func splitCells(row string) string { return strings.ReplaceAll(row, "｜", "\n") }
+
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
-	// recordLine matches the lines of a document that number the record, or the versions of the form.
-	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版`)
+	// recordLine matches the lines of a document that number the record or the versions of the form, or say that nobody has answered.
+	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|^尚无意见｜`)
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.

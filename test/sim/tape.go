@@ -56,8 +56,8 @@ func (s *tapedStep) isWrite() bool { return s.before != nil }
 // caseState is what a replay must know of a case at one moment.
 type caseState struct {
 	record.Case
-	form Object
-	open []record.Task
+	form        Object
+	open, ended []record.Task
 }
 
 // caseStates are the states of all cases, by number.
@@ -103,6 +103,7 @@ func (w *World) readState(number string, known caseState) (s caseState, err erro
 		return s, err
 	}
 	tasks, err := store.CaseTasks(ctx, number)
+	s.ended = slices.DeleteFunc(slices.Clone(tasks), func(t record.Task) bool { return t.State == record.TaskOpen })
 	s.open = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.State != record.TaskOpen })
 	return s, err
 }

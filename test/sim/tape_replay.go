@@ -110,14 +110,10 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 		return nil
 	}
 	q := s.request
-	q.Path = r.translateNotices(string(r.translate([]byte(q.Path))))
-	if s.task.ID != "" {
-		task, open := r.findTask(s.task)
-		if !open {
-			return &misfit{code: "no-task." + s.task.Stage, text: fmt.Sprintf("%s has no task %s; open: %s", s.task.Holder.Post(), s.task.Stage,
-				describeTasks(r.states[s.task.Case].open))}
-		}
-		q.Path = strings.Replace(q.Path, s.task.ID, task.ID, 1)
+	q.Path = r.translateIDs(s, []byte(q.Path))
+	if _, open := r.findTask(s.task); s.task.ID != "" && !open {
+		return &misfit{code: "no-task." + s.task.Stage, text: fmt.Sprintf("%s has no task %s; open: %s", s.task.Holder.Post(), s.task.Stage,
+			describeTasks(r.states[s.task.Case].open))}
 	}
 	if q.Body != nil {
 		q.Body = r.rewriteBody(s, replaced)
@@ -181,6 +177,34 @@ func (r *replay) translateObject(form Object) (translated Object) {
 	return translated
 }
 
+// translateIDs replaces the clean run's random ids, notices and tasks in the path or the body of a step.
+func (r *replay) translateIDs(s *tapedStep, text []byte) string {
+	return r.translateTasks(s.before, r.translateNotices(string(r.translate(text))))
+}
+
+var taskID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.\d+`)
+
+// translateTasks replaces the ids of the tasks of clean in a text. An ended task is replaced by the latest that has ended alike.
+func (r *replay) translateTasks(clean caseStates, text string) string {
+	return taskID.ReplaceAllStringFunc(text, func(id string) string {
+		number := taskID.FindStringSubmatch(id)[1]
+		tasks := slices.Concat(clean[number].open, clean[number].ended)
+		i := slices.IndexFunc(tasks, func(t record.Task) bool { return t.ID == id })
+		if i < 0 {
+			return id
+		}
+		if task, open := r.findTask(tasks[i]); open && tasks[i].State == record.TaskOpen {
+			return task.ID
+		}
+		for _, t := range slices.Backward(r.states[number].ended) {
+			if isSameTask(t, tasks[i]) && t.State == tasks[i].State && t.Subject == tasks[i].Subject {
+				return t.ID
+			}
+		}
+		return id
+	})
+}
+
 var noticeID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.n\d+`)
 
 // translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and rank.
@@ -206,7 +230,7 @@ func (r *replay) translateNotices(text string) string {
 // get the values that they have here.
 func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 	content := s.body()
-	content.Data = []byte(r.translateNotices(string(r.translate(content.Data))))
+	content.Data = []byte(r.translateIDs(s, content.Data))
 	if s.form == nil {
 		return content
 	}

@@ -27,7 +27,7 @@ func TestWrite(t *testing.T) {
 		"an amendable field":    {stage: "list", old: filed, sent: `"day":"2026-11-15"`, want: filed, same: true, refusal: "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。"},
 		"a later field":         {stage: "list", old: filed, sent: `"held":"2026-10-01"`, want: filed, same: true, refusal: "「会议日期」到「会议」环节才填写，这里请留空。"},
 		"a fixed field": {stage: "correction", old: filed, sent: filed + `,"urgent":true`, want: filed, same: true,
-			refusal: "「紧急」从申请时起已经生效，补正不能更改。需要更改的，请撤销后重新申请。"},
+			refusal: "「紧急」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。"},
 	} {
 		w, err := meetingProcedure().Write(c.stage, []byte("{"+c.old+"}"), []byte("{"+c.sent+"}"))
 		require.NoError(t, err, name)

@@ -8,13 +8,15 @@ type exception struct{ kinds, what, why string }
 const (
 	elections = "election by-election"
 	planning  = "agency ceiling no_consortia lots renewals need from until start channel approval reserve kept kept_small kept_why contact"
+	basics    = " title communities budget budget_line deposit"
 )
 
 var revised = []exception{{"report", "topic community", "the resident may have chosen wrongly; an answer of its own corrects them, with a reason"}}
 
 // rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
 var rewrites = map[string][]exception{
-	"annul_district": {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
+	"annul_district":  {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
+	"reseat_district": {{"election-complaint", "reseated", "a case has either this stage or the street's"}},
 
 	"grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
@@ -39,8 +41,8 @@ var rewrites = map[string][]exception{
 	"arrange": {{elections, "hours", "another ballot has its own hours, which its notice publishes"}},
 	"new_day": {{elections, "day", "the law's own step after a failed vote; it is checked as the amendment is"}},
 	"defence": {{"recall", "roll_note", "explains the size of the electorate that the street verifies here"}},
-	"need":    {{"purchase", planning, "the filing is a plan; the survey of needs establishes them"}},
-	"again": {{"purchase", planning + " qualifications survey asked heard", "a failed purchase is planned anew, and every later stage is repeated"},
+	"need":    {{"purchase", planning + basics, "the filing is a plan; the survey of needs establishes them"}},
+	"again": {{"purchase", planning + basics + " qualifications survey asked heard", "a failed purchase is planned anew, and every later stage is repeated"},
 		{"recall", "hours", "another ballot has its own hours, which its notice publishes"}},
 	"signing":       {{"small-purchase", "from until", "the term as the contract has it; it may not begin before the signing"}},
 	"start":         {{"purchase", "from until", "the term as the notice announces it"}, {"purchase", "agency ceiling no_consortia contact lots", "as the notice publishes it"}},
@@ -65,6 +67,7 @@ var names = []exception{
 	{"by-election", "sitting.name", "a member of the sitting committee"},
 	{"recall", "people.name", "a member of the sitting committee"},
 	{"election-complaint election-void", "winners", "somebody whom the election has elected"},
+	{"election-complaint", "reseated.announced reseated.winner", "somebody whom the election has elected, and one of its candidates"},
 	{"election-complaint", "by accused", "free text; the accused are compared with the accounts, for recusal"},
 	{"departure", "name", "a member of the sitting committee"},
 	{"party", "people", "free text: the platform keeps no list of Party members"},

@@ -285,6 +285,9 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 		require.Equal(t, want[i].Seq, e.Data.Seq)
 	}
 	for _, k := range events.Kinds() {
+		if k.Type == procedure.CaseCorrected { // it needs a stored command: see the simulator's stories of corrections
+			continue
+		}
 		require.True(t, slices.ContainsFunc(got, func(e events.FeedEvent) bool { return e.Type == k.Type }), k.Type)
 	}
 	raw, err := json.Marshal(got)

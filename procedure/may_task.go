@@ -48,6 +48,9 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		if t.Owner != nil && c.Actor.Role != Operator || t.Parent != "" && c.Action != ActTransfer {
 			return Errorf(Conflict, "task.added", "加签或协办的待办不能再%s。", c.Action.Title())
 		}
+		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage { // the assessment would be outdated when the signer answers
+			return Errorf(Conflict, "correction.add_after", "更正按确认时的情况生效，不能后加签。要先听别人的意见，请用「前加签」。")
+		}
 	}
 	return nil
 }

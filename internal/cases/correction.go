@@ -143,6 +143,10 @@ func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, 
 	if err != nil {
 		return err
 	}
+	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
+	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
+		return procedure.Conflictf("correction.passed", "办件已经有了进展，不能从这里回到您办过的环节。请选择「同意更正」或者「不予更正」。")
+	}
 	impact.addTo(a)
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	a.Input.formAttachments = proposed.Papers

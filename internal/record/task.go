@@ -96,6 +96,11 @@ type Task struct {
 // Post returns the post to which the stage assigned the task, whoever holds the task now.
 func (t Task) Post() procedure.Holder { return *cmp.Or(t.Seat, t.Owner, &t.Holder) }
 
+// WasOpenedFor reports whether t is the task of a post, or of its substitute.
+func (t Task) WasOpenedFor(post procedure.Holder) bool {
+	return t.Post().IsSame(post) || t.Recused != nil && t.Recused.From.IsSame(post)
+}
+
 // Handed records who passed a task to its holder, how, and with what request.
 type Handed struct {
 	By   string           `json:"by"`

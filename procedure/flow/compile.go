@@ -95,6 +95,7 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	if len(s.Back) > 0 {
 		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
 	}
+	out.AwaitsCorrection = slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Pays })
 	out.Reviews = d.reviewedAmounts(s, out.Options)
 	for _, back := range s.Back {
 		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0

@@ -129,7 +129,7 @@ func (w *writer) askNewConfirmers() (asked int) {
 		}
 	}
 	for _, who := range w.cmd.Correction.Confirmers {
-		if slices.ContainsFunc(w.confirmations(), func(t record.Task) bool { return wasOpenedFor(t, who.Holder) }) {
+		if slices.ContainsFunc(w.confirmations(), func(t record.Task) bool { return t.WasOpenedFor(who.Holder) }) {
 			continue
 		}
 		asked++
@@ -146,11 +146,6 @@ func (w *writer) askNewConfirmers() (asked int) {
 		}
 	}
 	return asked
-}
-
-// wasOpenedFor reports whether t is the task of a post, or of its substitute.
-func wasOpenedFor(t record.Task, post procedure.Holder) bool {
-	return t.Post().IsSame(post) || t.Recused != nil && t.Recused.From.IsSame(post)
 }
 
 // answer records the answer to t. An objection drops the correction, and the last agreement makes it.

@@ -46,11 +46,11 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	return slices.Contains([]Answer{Submit, CarriedOut, Paid, Received}, o.Answer)
 }
 
-// CountsFromEarlierDay reports whether the stage's period runs from the day on which the previous step happened. A period in which
-// others may speak runs from the day on which they are asked.
-func (s Stage) CountsFromEarlierDay() bool {
+// HearsOthers reports whether the stage's period is one in which others may speak. It runs from the day on which they are asked, and
+// neither an earlier day of the previous step nor a correction shortens it.
+func (s Stage) HearsOthers() bool {
 	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
-	return s.Silence == Duty && s.Sign != Collect && s.Sign != ByQuorum && !asksResident
+	return s.Silence != Duty || s.Sign == Collect || s.Sign == ByQuorum || asksResident
 }
 
 // happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.

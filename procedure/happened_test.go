@@ -31,8 +31,8 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 
 func TestAPeriodInWhichOthersSpeakNeverStartsEarlier(t *testing.T) {
 	t.Parallel()
-	require.True(t, Stage{Sign: All}.CountsFromEarlierDay())
+	require.False(t, Stage{Sign: All}.HearsOthers())
 	for _, s := range []Stage{{Silence: Noted}, {Sign: Collect}, {Sign: ByQuorum}, {Options: []Option{{Resident: "满意"}}}} {
-		require.False(t, s.CountsFromEarlierDay(), "%+v", s)
+		require.True(t, s.HearsOthers(), "%+v", s)
 	}
 }

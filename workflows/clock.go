@@ -148,53 +148,12 @@ func (c Case) Extend(name string, by calendar.Period) {
 	if k == nil || c.isOver() {
 		return
 	}
-	r := k.reminds
-	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
-	r.Reckon.Rule.Period.N += by.N
+	in := k.countedFrom(k.deadline.Anchor, k.deadline.Rule)
+	in.Rule.Period.N += by.N
 	if by.Unit != k.deadline.Rule.Period.Unit {
-		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
+		in.Anchor, in.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
-	c.once("extension "+name, func() {
-		if p, ok := c.resolvePlan(r, k.title+"：延期"); ok && !k.stopped && !c.isOver() {
-			c.applyDeadline(k, p, procedure.SystemEngine, "")
-		}
-	})
-}
-
-// moveDeadline counts the clock k anew from anchor, with the pauses that it has had. It does nothing if k is nil or stopped.
-func (c Case) moveDeadline(k *clock, anchor time.Time) {
-	if k != nil {
-		c.recountClock(k, activities.DeadlineInput{Anchor: anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)})
-	}
-}
-
-// moveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn.
-func (c Case) moveDueDay(s procedure.Stage, due func() []Option) {
-	tasks := c.liveTasks()
-	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
-	if i < 0 {
-		return
-	}
-	var a askOptions
-	for _, o := range due() {
-		o(&a)
-	}
-	if k := tasks[i].round.clock; !a.dueDay.IsZero() && a.dueDay != k.deadline.Day {
-		k.fixed = true
-		c.recountClock(k, activities.DeadlineInput{Anchor: k.deadline.Anchor, On: a.dueDay})
-	}
-}
-
-// recountClock gives the clock k the deadline that in describes, unless it is stopped.
-func (c Case) recountClock(k *clock, in activities.DeadlineInput) {
-	if k.stopped || c.isOver() {
-		return
-	}
-	r := k.reminds
-	r.Reckon = &in
-	if p, ok := c.resolvePlan(r, k.title+"：重新计算"); ok && !k.stopped && !c.isOver() {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
-	}
+	c.once("extension "+name, func() { c.redateClock(k, "延期", in) })
 }
 
 // applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.

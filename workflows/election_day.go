@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"slices"
-
-	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -28,33 +25,7 @@ func (c electionCase) applyNewDay() {
 }
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
-func (c electionCase) redatePlanned() { c.moveDueDays("按新的选举日重排", c.matter.Due) }
-
-// moveDueDays moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or has
-// passed. why labels the activity.
-func (c Case) moveDueDays(why string, due func(stage string) calendar.Date) {
-	for _, t := range c.liveTasks() {
-		k, day := t.round.clock, due(t.round.stage.Name)
-		if k == nil || !k.fixed || day.Before(c.today()) || day == k.deadline.Day {
-			continue
-		}
-		r := k.reminds
-		r.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: day}
-		if p, ok := c.resolvePlan(r, k.title+"："+why); ok && !k.stopped && !c.isOver() {
-			c.applyDeadline(k, p, procedure.SystemEngine, "")
-		}
-	}
-}
-
-// redateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
-func (c Case) redateOnCorrection(field string, due func(k Case) calendar.Date) {
-	c.OnCorrection(func(k Case, made procedure.Correction) {
-		if slices.Contains(made.Fields, field) {
-			day := due(k)
-			k.moveDueDays("按更正后的日期重排", func(string) calendar.Date { return day })
-		}
-	})
-}
+func (c electionCase) redatePlanned() { c.redateFixedTasks("按新的选举日重排", c.matter.Due) }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
 func (c electionCase) watchDayMoves() func() bool {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -93,7 +92,7 @@ func (c flowCase) rewindFrames(f *frame, redo flow.Redo) {
 	}
 	for _, o := range c.frames.active {
 		if o.round != nil && o.isRewinding() {
-			o.round.overtaken = "内容已更正，按更正后的内容重新安排"
+			o.round.overtaken = whyReplaced
 		}
 		if wake := c.parked[o.lane]; wake != nil && wake() { // the command's reply waits for the new tasks
 			c.markBusy(o.lane)
@@ -145,15 +144,23 @@ func (c flowCase) lapseStanding(filled bool) {
 }
 
 // redateStage gives the open stage of a frame the period or the last day of the corrected form. before are the uncorrected values.
+// A period in which others may speak does not become shorter.
 func (c flowCase) redateStage(f *frame, before flow.Values) {
 	if f.round == nil || f.round.clock == nil || f.isRewinding() {
 		return
 	}
 	s, k, values := f.line().Ask, f.round.clock, f.values()
+	in := k.countedFrom(k.started, calendar.Rule{})
 	switch {
 	case len(s.Within) > 0 && values.Period(s.Within).Length() != before.Period(s.Within).Length():
-		c.redateClock(k, activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(values.Period(s.Within).Length())})
+		in.Rule = calendar.Within(values.Period(s.Within).Length())
 	case values.Get(s.Due).Is != "" && values.Get(s.Due).Is != k.deadline.Day.String():
-		c.redateClock(k, activities.DeadlineInput{Anchor: k.started, On: c.parseDate(values.Get(s.Due))})
+		in.On = c.parseDate(values.Get(s.Due))
+	default:
+		return
+	}
+	hearsOthers := f.round.stage.HearsOthers()
+	if p, ok := c.planDeadline(k, "更正", in); ok && (!hearsOthers || p.Deadline.Due.After(k.deadline.Due)) {
+		c.applyDeadline(k, p, procedure.SystemEngine, "")
 	}
 }

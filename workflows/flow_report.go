@@ -5,7 +5,6 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -50,7 +49,7 @@ func (c flowCase) recomputeClocks(before, after flow.Values) {
 		if k == nil || period == before.Period(def.Within).Length() {
 			continue
 		}
-		c.redateClock(k, activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(period)})
+		c.redateClock(k, "更正", k.countedFrom(k.started, calendar.Within(period)))
 	}
 }
 
@@ -64,17 +63,7 @@ func (c flowCase) moveClockStarts(before, after flow.Values) {
 		start := c.parseDate(from).Start()
 		anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
 		k.started = start
-		c.redateClock(k, activities.DeadlineInput{Anchor: anchor, Rule: k.deadline.Rule})
-	}
-}
-
-// redateClock computes a clock's deadline anew, with its pauses.
-func (c flowCase) redateClock(k *clock, in activities.DeadlineInput) {
-	r := k.reminds
-	in.Pauses = slices.Clone(k.pauses)
-	r.Reckon = &in
-	if p, ok := c.resolvePlan(r, k.title+"：更正"); ok && !k.stopped && !c.isOver() {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
+		c.redateClock(k, "更正", k.countedFrom(anchor, k.deadline.Rule))
 	}
 }
 

@@ -54,7 +54,7 @@ func (r *round) happened() (h *procedure.Happened) {
 
 // periodStart returns the moment from which the period of a stage that opens now runs.
 func (c Case) periodStart(stage procedure.Stage) time.Time {
-	if c.lane.reached.IsZero() || !stage.CountsFromEarlierDay() {
+	if c.lane.reached.IsZero() || stage.HearsOthers() {
 		return c.now(c.ctx)
 	}
 	return procedure.Happened{Day: c.lane.reached}.Time()

@@ -36,7 +36,9 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
-	c.moveDeadline(c.runningClock(remedy.DecisionClock), c.matter.Received.Start())
+	if k := c.runningClock(remedy.DecisionClock); k != nil {
+		c.redateClock(k, "更正", k.countedFrom(c.matter.Received.Start(), k.deadline.Rule))
+	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
 		if c.rounds[s.Name] == 1 { // the review after a 补正 counts from its own day
 			c.moveDueDay(s, func() []Option { return []Option{c.dueFromReceipt(s)} })

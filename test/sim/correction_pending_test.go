@@ -50,7 +50,7 @@ form:
   - {name: matter, title: 事项, type: text}
   - {name: last, title: 截止日期, type: date}
 order:
-  - {name: hear, ask: {title: 征求意见, who: {role: street.office, at: streets}, does: 提出意见, due: last, silence: noted,
+  - {name: hear, ask: {title: 征求意见, who: {role: street.office, at: streets}, does: 提出意见, due: last, silence: next,
       basis: {text: 本区设定, tag: D}, answers: [{answer: agree, label: 没有意见}]}}
   - end: {state: completed, text: 已办结}
 `)

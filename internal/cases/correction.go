@@ -75,10 +75,7 @@ func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequ
 	if in.Ballot != 0 {
 		return s.assessRecountRequest(ctx, past, in)
 	}
-	if err := m.requireReadable(in.Values); err != nil {
-		return impact{}, err
-	}
-	if err := past.requireNotErased(in.Values); err != nil {
+	if err := past.requireReadable(in.Values); err != nil {
 		return impact{}, err
 	}
 	wanted, outOfBounds, err := m.proc.WithValues(past.form, in.Values)
@@ -103,24 +100,18 @@ func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequ
 	return s.assess(ctx, past, slips, wanted, by)
 }
 
-// requireReadable refuses values for fields that are hidden from the user, whatever they are, so that no guess is confirmed.
-func (m Loaded) requireReadable(values json.RawMessage) error {
-	hidden, err := m.hiddenFields()
-	var given map[string]json.RawMessage
-	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
-	if slices.ContainsFunc(hidden, func(field string) bool { return given[field] != nil }) {
-		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
-	}
-	return err
-}
-
 var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")
 
-// requireNotErased refuses values for private fields that have been erased: the store would drop them.
-func (p casePast) requireNotErased(values json.RawMessage) error {
+// requireReadable refuses values for fields that are hidden from the user, whatever they are, so that no guess is confirmed. It also
+// refuses values for private fields that have been erased: the store would drop them.
+func (p casePast) requireReadable(values json.RawMessage) error {
 	var given map[string]json.RawMessage
 	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
-	if slices.ContainsFunc(p.erased, func(field string) bool { return given[field] != nil }) {
+	isGiven := func(field string) bool { return given[field] != nil }
+	switch {
+	case slices.ContainsFunc(p.hidden, isGiven):
+		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
+	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}
 	return nil

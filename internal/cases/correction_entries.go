@@ -22,6 +22,7 @@ type casePast struct {
 	entries  []entry
 	form     json.RawMessage // in force
 	progress procedure.Progress
+	hidden   []string // the fields that the user may not read
 	erased   []string // the private fields, once their retention period is over
 }
 
@@ -51,6 +52,9 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 			return p, err
 		}
 		rules.Finals = slices.Concat(rules.Finals, further)
+	}
+	if p.hidden, err = m.hiddenFields(); err != nil {
+		return p, err
 	}
 	var erased bool
 	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {

@@ -73,33 +73,29 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := m.hiddenFields()
-	if err != nil {
-		return nil, err
-	}
-	view := CorrectionsView{Fields: past.correctableFields(hidden), Made: []CorrectionRecord{}}
+	view := CorrectionsView{Fields: past.correctableFields(), Made: []CorrectionRecord{}}
 	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
 	}
 	for _, e := range past.stored {
 		var made procedure.Corrected
 		if e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &made) == nil {
-			view.Made = append(view.Made, m.correctionRecord(past.stored, e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], hidden))
+			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1]))
 		}
 	}
 	if p := m.Case.Correction; p != nil {
 		proposal := past.stored[p.Seq-1]
-		view.Pending = new(withProposedDay(m.correctionRecord(past.stored, proposal, proposal, hidden), proposal))
+		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal), proposal))
 		_, no := m.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
-		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, hidden)
+		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, past.hidden)
 	}
 	return &view, err
 }
 
 // correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason.
-func (m Loaded) correctionRecord(stored []procedure.Event, e, proposal procedure.Event, hidden []string) CorrectionRecord {
-	changes := m.describeChanges(procedure.FormBefore(stored, e.Seq), e.Fields, hidden)
+func (p casePast) correctionRecord(e, proposal procedure.Event) CorrectionRecord {
+	changes := p.describeChanges(procedure.FormBefore(p.stored, e.Seq), e.Fields, p.hidden)
 	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
 }
@@ -118,14 +114,14 @@ func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) 
 
 // correctableFields returns the fields that some entry could have brought, in the order of their entries, without the hidden ones.
 // A field that is filled in for each unit or period is corrected in its table.
-func (p casePast) correctableFields(hidden []string) []CorrectableField {
+func (p casePast) correctableFields() []CorrectableField {
 	titles, _ := p.proc.Fields()
 	fields := []CorrectableField{}
 	seqs := map[string]int64{}
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
 		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool { return slices.Contains(t.Fields, name) })
-		if len(entries) == 0 || isColumn || slices.Contains(hidden, name) {
+		if len(entries) == 0 || isColumn || slices.Contains(p.hidden, name) {
 			continue
 		}
 		own := slices.IndexFunc(entries, func(e entry) bool {

@@ -52,6 +52,20 @@ func (m Loaded) hiddenFields() ([]string, error) {
 	}), err
 }
 
+// maskFindings returns found without what it says about hidden fields. A blocking finding about one stays, with a general message.
+func maskFindings(found []procedure.Finding, hidden []string) (masked procedure.Findings) {
+	for _, f := range found {
+		field, _, _ := strings.Cut(f.Field, ".")
+		switch {
+		case !slices.Contains(hidden, field):
+			masked = append(masked, f)
+		case IsBlocking(f):
+			masked.Block(f.Code, field, "与您不能查看的保密栏目不符，请与填写它的岗位核对")
+		}
+	}
+	return masked
+}
+
 // uncomputedFields returns the procedure's computed fields that have no value in the form yet. read returns the form.
 func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {

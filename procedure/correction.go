@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 )
@@ -32,6 +33,24 @@ type Correction struct {
 	Units []string    `json:"units,omitempty"`
 	// AffectsResult marks the correction of a closed case that might have ended otherwise. Its result stands.
 	AffectsResult bool `json:"affects_result,omitempty"`
+}
+
+// EmitPapers calls emit for each event that follows CaseCorrected: the notices, the receipt, the register entries and the letters.
+// nextNoticeID returns the id that the next event has as a notice.
+func (c Correction) EmitPapers(now time.Time, nextNoticeID func() string, emit func(kind EventType, payload any)) {
+	for _, n := range c.Notices {
+		n.Notice, n.From = nextNoticeID(), now
+		emit(NoticePosted, n)
+	}
+	if c.Receipt != nil {
+		emit(ReceiptIssued, *c.Receipt)
+	}
+	for _, row := range c.Entries {
+		emit(RegisterEntered, row)
+	}
+	for _, letter := range c.Letters {
+		emit(LetterIssued, letter)
+	}
 }
 
 // CorrectedFields says which fields a correction changes, and since when. It has no values, which may be private.
@@ -98,6 +117,12 @@ type Corrected struct {
 	AffectsResult bool   `json:"affects_result,omitempty"`
 }
 
+// AsCorrected returns the payload of a CaseCorrected event, and whether e is one.
+func (e Event) AsCorrected() (made Corrected, is bool) {
+	is = e.Type == CaseCorrected && json.Unmarshal(e.Data, &made) == nil // the store refuses an unreadable payload
+	return made, is
+}
+
 // Abandoned is the payload of CorrectionDropped.
 type Abandoned struct {
 	Proposal int64 `json:"proposal"`
@@ -145,7 +170,7 @@ func (p Procedure) confirmation() Stage {
 // checkCorrect refuses a correction while another one waits for its confirmation.
 func (d Snapshot) checkCorrect() *Error {
 	if p := d.Correction; p != nil {
-		return Conflictf("correction.pending", "%s提出的更正（%s）还在等确认。请等它有了结果，或者先撤回它。", p.By.Name, quoteTitles(p.Titles))
+		return Conflictf("correction.pending", "%s提出的更正（%s）还在等确认。请等它有了结果，或者先撤回它。", p.By.Name, QuoteTitles(p.Titles))
 	}
 	return nil
 }
@@ -169,7 +194,7 @@ func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
 	}
 	if p := d.Correction; p.IsHolding(t.Stage.Name) || p != nil && t.Stage.AwaitsCorrection {
-		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, quoteTitles(p.Titles))
+		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, QuoteTitles(p.Titles))
 	}
 	return nil
 }
@@ -190,13 +215,14 @@ func CannotGoBack(instead string) *Error {
 	return Conflictf("correction.final", "这样更正会改变已经办过、不能重办的环节。%s", FullStop(instead))
 }
 
-func quoteTitles(titles []string) string { return "「" + strings.Join(titles, "」「") + "」" }
+// QuoteTitles returns titles of fields, each in corner brackets.
+func QuoteTitles(titles []string) string { return "「" + strings.Join(titles, "」「") + "」" }
 
 func describeProposal(e Event, p Proposal) string {
 	if p.Happened != nil {
-		return actorPrefix(e) + "请上级确认" + quoteTitles(p.Titles) + p.Happened.remark() + "。确认以后这一步才算办完。"
+		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() + "。确认以后这一步才算办完。"
 	}
-	text := actorPrefix(e) + "提出更正" + quoteTitles(p.Titles) + "，等待确认。"
+	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
 		text += "其间其他待办暂不能办理。"
 	}
@@ -204,12 +230,12 @@ func describeProposal(e Event, p Proposal) string {
 }
 
 func describeCorrection(e Event, p Corrected) string {
-	text := fmt.Sprintf("%s更正%s（第 %d 版）。", actorPrefix(e), quoteTitles(p.Titles), p.Amends.Version)
+	text := fmt.Sprintf("%s更正%s（第 %d 版）。", actorPrefix(e), QuoteTitles(p.Titles), p.Amends.Version)
 	if p.Proposal != 0 {
-		text = fmt.Sprintf("%s的更正经确认生效（第 %d 版）。", quoteTitles(p.Titles), p.Amends.Version)
+		text = fmt.Sprintf("%s的更正经确认生效（第 %d 版）。", QuoteTitles(p.Titles), p.Amends.Version)
 	}
 	if p.Ballot != 0 {
-		return quoteTitles(p.Titles) + "退回更正，由两人重新录入，监票人确认。"
+		return QuoteTitles(p.Titles) + "退回更正，由两人重新录入，监票人确认。"
 	}
 	if p.GoesBack {
 		text += "受影响的环节重新办理。"

@@ -27,9 +27,8 @@ type CorrectionRules struct {
 	Retracted func(Progress) []PostedNotice
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
 	Instead string
-	// Trace is set for a definition, which declares no sections, consequences or finals. Traced is the Sequel.Section of one correction.
-	Trace  Tracer
-	Traced []string
+	// Trace is set for a definition, which declares no sections, consequences or finals.
+	Trace Tracer
 }
 
 // Trigger selects corrections by what they change, and by how far the case has come.
@@ -123,9 +122,6 @@ func (f Final) Refusal() *Error {
 func (r CorrectionRules) OpenSection(p Procedure, h History) []string {
 	if h.Closing != nil {
 		return nil
-	}
-	if r.Traced != nil {
-		return r.Traced
 	}
 	for _, entry := range slices.Backward(h.Entries) {
 		if stage, _ := p.Stage(entry.Stage); stage.Amends != nil {

@@ -63,8 +63,8 @@ func FormBefore(events []Event, seq int64) json.RawMessage {
 
 // restateForms applies a correction to the earlier events that carry a form or a count, in place.
 func restateForms(forms, counts []*Event, correction Event) {
-	var p Corrected
-	if len(forms) == 0 || json.Unmarshal(correction.Data, &p) != nil { // the store refuses such a payload
+	p, is := correction.AsCorrected()
+	if len(forms) == 0 || !is {
 		return
 	}
 	patch := NewPatch(forms[len(forms)-1].Fields, correction.Fields)

@@ -99,8 +99,8 @@ func (s *Store) keepErasedKey(tx *gorm.DB, number string, p procedure.Registered
 
 // authorOfForm returns who has written the form that e carries. For a confirmed correction that is its proposer.
 func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
-	var p procedure.Corrected
-	if e.Type != procedure.CaseCorrected || json.Unmarshal(e.Data, &p) != nil || p.Proposal == 0 {
+	p, _ := e.AsCorrected()
+	if p.Proposal == 0 {
 		return e.Actor, nil
 	}
 	proposals, err := db.List(tx.Where("case_number = ? AND seq = ?", e.Case, p.Proposal), "the proposal", eventRow.event)

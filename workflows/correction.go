@@ -216,19 +216,9 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 	c.emit(c.ctx, procedure.CaseCorrected, by, cmd.ID, procedure.Corrected{
 		CorrectedFields: a.CorrectedFields, Amends: *amends, Proposal: proposal, GoesBack: rework != nil, AffectsResult: a.AffectsResult,
 	})
-	for _, n := range a.Notices {
-		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
-		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, cmd.ID, n)
-	}
-	if a.Receipt != nil {
-		c.emit(c.ctx, procedure.ReceiptIssued, procedure.SystemEngine, "", *a.Receipt)
-	}
-	for _, row := range a.Entries {
-		c.Enter(row)
-	}
-	for _, letter := range a.Letters {
-		c.emit(c.ctx, procedure.LetterIssued, procedure.SystemEngine, "", letter)
-	}
+	a.EmitPapers(c.now(c.ctx), c.nextNoticeID, func(kind procedure.EventType, payload any) {
+		c.emit(c.ctx, kind, procedure.SystemEngine, cmd.ID, payload)
+	})
 	s := c.section
 	a.Rework = rework
 	if rework != nil && s != nil {

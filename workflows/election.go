@@ -299,9 +299,9 @@ func (c electionCase) awaitPartyElection() string {
 	}
 }
 
-// runBallots holds ballots from the n-th on, which is of that kind and on that day,
-// until the street accepts a result for its records, and returns that result and its ballot's
-// number. If a new election day is needed, it returns a result in the state ElectionTooFew and the next ballot's number.
+// runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result for its
+// records, and returns that result and its ballot's number. If a new election day is needed, it returns a result
+// in the state ElectionTooFew and the next ballot's number.
 func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int) {
 	for tied := kind == count.Tied; !c.isOver(); n++ {
 		var t procedure.Counted

@@ -39,6 +39,8 @@ type assessment struct {
 	current entry // the last entry up to that event
 	// failures are the later entries that the corrected values make invalid.
 	failures []failure
+	// section has the stages to which a running case can go back; nil: it cannot go back.
+	section []string
 }
 
 // variant is the record of a case up to one event, and its form there.
@@ -87,6 +89,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	consequences := slices.DeleteFunc(slices.Clone(rules.Consequences), func(c procedure.Consequence) bool {
 		return !c.Matches(a.Fields, facts, past.progress)
 	})
+	a.section = rules.OpenSection(a.proc, a.progress.History)
 	if rules.Trace != nil {
 		if consequences, err = a.traceDefinition(ctx); err != nil {
 			return impact{}, err
@@ -290,7 +293,10 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	if err != nil {
 		return nil, err
 	}
-	a.intake.Corrections.Traced, a.Letters, a.Lanes = s.Section, s.Letters, s.Lanes
+	a.Letters, a.Lanes = s.Letters, s.Lanes
+	if a.Case.State.Open() {
+		a.section = s.Section
+	}
 	for _, n := range s.Notices {
 		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: procedure.ListDifferences(n.Was, n.Is)}
 		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
@@ -323,15 +329,14 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 		return nil
 	}
 	rules := a.intake.Corrections
-	section := rules.OpenSection(a.proc, a.progress.History)
-	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(section, stage) }
+	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(a.section, stage) }
 	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
 		no := procedure.CannotGoBack(rules.Instead)
 		no.Message = "更正以后，「" + a.failures[i].entry.title() + "」登记的内容就不成立了：" + procedure.FullStop(a.failures[i].finding.Message) +
 			"那里也填错了的，请一并更正。" + no.Message
 		return no
 	}
-	if section == nil || slices.ContainsFunc(rework.Stages, isOutside) {
+	if a.section == nil || slices.ContainsFunc(rework.Stages, isOutside) {
 		return procedure.CannotGoBack(rules.Instead)
 	}
 	a.Rework = &rework

@@ -64,7 +64,6 @@ func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 
 // findReviewers returns the posts that have approved a wrong value, without those whose stage is asked again.
 func (a *assessment) findReviewers() (reviewers []procedure.Confirmer, err error) {
-	section := a.intake.Corrections.OpenSection(a.proc, a.progress.History)
 	for _, slip := range a.weightySlips() {
 		for _, t := range a.tasksAnsweredAfter(slip.entry) {
 			stage, _ := a.proc.Stage(t.Stage)
@@ -77,7 +76,7 @@ func (a *assessment) findReviewers() (reviewers []procedure.Confirmer, err error
 				return nil, err
 			}
 			reviewer := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」时审核过这些内容"}
-			if slices.Contains(section, t.Stage) {
+			if slices.Contains(a.section, t.Stage) {
 				reviewer.Review = t.Stage
 			}
 			if !slices.Contains(hidden, slip.field) {

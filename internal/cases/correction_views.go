@@ -78,8 +78,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		view.WhyNot = no.Message
 	}
 	for _, e := range past.stored {
-		var made procedure.Corrected
-		if e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &made) == nil {
+		if made, is := e.AsCorrected(); is {
 			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1]))
 		}
 	}

@@ -2,7 +2,6 @@ package notify
 
 import (
 	"encoding/json"
-	"strings"
 
 	"gongzhi/procedure"
 )
@@ -18,7 +17,7 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
-	m.Remark = "「" + strings.Join(p.Titles, "」「") + "」已经更正"
+	m.Remark = procedure.QuoteTitles(p.Titles) + "已经更正"
 	if p.GoesBack {
 		m.Remark += "，受影响的环节重新办理"
 	}
@@ -47,7 +46,7 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
-	m.Remark = "您对「" + strings.Join(s.Settled.Titles, "」「") + "」的更正" + why
+	m.Remark = "您对" + procedure.QuoteTitles(s.Settled.Titles) + "的更正" + why
 	return s.toProposer(m), nil
 }
 

@@ -210,7 +210,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)
-	if purchasing.GoesBack(m.Event) {
+	if made, _ := m.AsCorrected(); made.GoesBack {
 		return s.resumeTender(m)
 	}
 	switch p := payload.(type) {

@@ -2,9 +2,7 @@ package residents
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
-	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -35,12 +33,10 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 func (s *Service) addCorrections(ctx context.Context, f *Followed, c record.Case) error {
 	events, err := s.Cases.Reader.Events(ctx, c.Number, 0, 0)
 	for _, e := range events {
-		var p procedure.Corrected
-		if e.Type != procedure.CaseCorrected || json.Unmarshal(e.Data, &p) != nil {
-			continue
+		if made, is := e.AsCorrected(); is {
+			f.Steps = append(f.Steps, FollowedStep{At: e.At, Text: "工作人员更正了" + procedure.QuoteTitles(made.Titles)})
+			slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 		}
-		f.Steps = append(f.Steps, FollowedStep{At: e.At, Text: "工作人员更正了「" + strings.Join(p.Titles, "」「") + "」"})
-		slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 	}
 	return err
 }

@@ -189,19 +189,8 @@ func (w *writer) makeCorrection(proposal int64) {
 		CorrectedFields: a.CorrectedFields, Proposal: proposal, AffectsResult: a.AffectsResult,
 		Amends: procedure.Amends{Version: w.FormVersion + 1, KeptFrom: amended.KeptFrom, Urgency: amended.Urgency},
 	})
-	for _, n := range a.Notices {
-		n.Notice, n.From = procedure.NoticeID(w.cmd.Case, w.nextSeq()), w.now
-		w.emit(procedure.NoticePosted, procedure.SystemEngine, n)
-	}
-	if a.Receipt != nil {
-		w.emit(procedure.ReceiptIssued, procedure.SystemEngine, *a.Receipt)
-	}
-	for _, row := range a.Entries {
-		w.emit(procedure.RegisterEntered, procedure.SystemEngine, row)
-	}
-	for _, letter := range a.Letters {
-		w.emit(procedure.LetterIssued, procedure.SystemEngine, letter)
-	}
+	nextNoticeID := func() string { return procedure.NoticeID(w.cmd.Case, w.nextSeq()) }
+	a.EmitPapers(w.now, nextNoticeID, func(kind procedure.EventType, payload any) { w.emit(kind, procedure.SystemEngine, payload) })
 }
 
 // newMove returns the payload with which a task of post goes to a holder.

@@ -125,8 +125,8 @@ func Check(kase Case) ([]Finding, error) {
 func (c *checker) isSuperseded(f Finding) bool {
 	at := slices.IndexFunc(c.entries, func(e entry) bool { return e.Seq == f.Seq && e.Type == procedure.TaskAnswered })
 	wentBack := slices.ContainsFunc(c.Events, func(e procedure.Event) bool {
-		var p procedure.Corrected
-		return e.Seq > f.Seq && e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &p) == nil && p.GoesBack
+		made, _ := e.AsCorrected()
+		return e.Seq > f.Seq && made.GoesBack
 	})
 	if at < 0 || !wentBack {
 		return false

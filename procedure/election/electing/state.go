@@ -53,8 +53,7 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 			s.Reopened = s.LastCount().Ballot
 		}
 	}
-	var made procedure.Corrected
-	if m.Type == procedure.CaseCorrected && json.Unmarshal(m.Data, &made) == nil && made.Ballot != 0 {
+	if made, _ := m.AsCorrected(); made.Ballot != 0 {
 		s.Reopened = made.Ballot
 	}
 	return nil

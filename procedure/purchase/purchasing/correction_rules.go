@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -34,12 +33,6 @@ func FinalAsBooked(fields ...string) procedure.Final {
 		Why:     "这些内容取自合同台账", Basis: procedure.Basis{Text: "本平台设定：办件和公告须与合同台账一致", Tag: "D"},
 		Instead: "请在合同的「经过」里冲销、重新登记，再办理「更正验收和支付」。已经不能冲销的，请写书面说明与档案一同保存",
 	}
-}
-
-// GoesBack reports whether an event is a correction that sends its case back.
-func GoesBack(e procedure.Event) bool {
-	var made procedure.Corrected
-	return e.Type == procedure.CaseCorrected && json.Unmarshal(e.Data, &made) == nil && made.GoesBack
 }
 
 // Digest returns a short fingerprint of some values, by which a workflow sees that they have changed without holding them.

@@ -12,9 +12,8 @@ import (
 // CodePolling refuses a count sheet before the polls close.
 const CodePolling = "count.polling"
 
-// CheckPollsClosed returns a refusal before b.ClosesAt; it passes if that time is unknown or everybody has voted.
-// The boxes are opened together after the
-// polls close (四川 art. 29), so no sheet and no result exists earlier.
+// CheckPollsClosed returns a refusal before b.ClosesAt; it passes if that time is unknown or everybody has voted. The boxes are
+// opened together after the polls close (四川 art. 29), so no sheet and no result exists earlier.
 func (b Ballot) CheckPollsClosed(now time.Time) error {
 	closes := b.ClosesAt()
 	if !now.Before(closes) || b.ClosedEarly != nil {

@@ -46,7 +46,7 @@ export function useCorrect(number: string) {
   const client = useQueryClient();
   const { header, answered } = useIdempotencyKey();
   return useMutation({
-    mutationFn: async (body: { values: FormData; reason: string; files: string[] }) => {
+    mutationFn: async (body: { values?: FormData; ballot?: number; reason: string; files?: string[] }) => {
       const params = { path: { number }, header: header(body) };
       return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
     },

@@ -169,20 +169,26 @@ func (s *section) takeEarlier(key string) (step, bool) {
 	return found, true
 }
 
-// noteStep adds a step to the path of the lane's section, if there is one. A round that is on the path already means a loop: it and
-// the later steps are removed, except those of lanes that run in parallel to this one.
+// noteStep adds a step to the path of the lane's section, if there is one. A round that is on the path already means a loop: the
+// new round takes its place, and the later steps are removed, except those of lanes that run in parallel to this one.
 func (c Case) noteStep(t step) {
 	s := c.lane.section
 	if s == nil || c.isOver() {
 		return
 	}
-	if i := slices.IndexFunc(s.path, func(o step) bool { return o.key == t.key }); i >= 0 && t.round != nil {
-		isRepeated := func(o step) bool { return o.clock == nil && (o.lane.ended || c.lane.isSelfOrDescendantOf(o.lane)) }
-		t.repeats = keepIfOneAnswer(slices.DeleteFunc(slices.Clone(s.path[i:]), func(o step) bool { return !isRepeated(o) }))
-		s.path = slices.Concat(s.path[:i], slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
-	}
 	t.lane = c.lane
-	s.path = append(s.path, t)
+	i := slices.IndexFunc(s.path, func(o step) bool { return o.key == t.key })
+	if i < 0 || t.round == nil {
+		s.path = append(s.path, t)
+		return
+	}
+	loopsOnOwnLane := s.path[i].lane == c.lane
+	isRepeated := func(o step) bool {
+		isBeside := loopsOnOwnLane && !o.lane.isSelfOrDescendantOf(c.lane)
+		return o.clock == nil && !isBeside && (o.lane.ended || c.lane.isSelfOrDescendantOf(o.lane))
+	}
+	t.repeats = keepIfOneAnswer(slices.DeleteFunc(slices.Clone(s.path[i:]), func(o step) bool { return !isRepeated(o) }))
+	s.path = slices.Concat(s.path[:i], []step{t}, slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
 }
 
 // keepIfOneAnswer returns steps if the first is an answered round and no other is a round, and otherwise nil.

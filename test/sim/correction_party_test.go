@@ -160,3 +160,22 @@ func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 		require.Equal(t, []procedure.ChangedValue{{Field: "seats", Title: "委员名额", Was: "3", Now: "5"}}, view.Made[0].Changes)
 	})
 }
+
+func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
+	story(t, func(w *World) {
+		p := fileScriptedParty(w)
+		sendAnswer(p.Case, "reply", procedure.Agree, reply{form: Object{"departments": p.departments[:2]}}).Must()
+		sendAnswer(p.Case, "recommend", procedure.Submit, reply{form: Object{"people": []string{"丁一", "于二", "王三", "赵五"}}}).Must()
+		sendAnswer(p.Case, "vetting", procedure.Object, reply{opinion: "赵五不宜。"}).Must()
+		sendAnswer(p.Case, "recommend", procedure.Submit, reply{form: Object{"people": partyCandidates}}).Must()
+		for p.At("vetting") {
+			sendAnswer(p.Case, "vetting", procedure.Agree, reply{}).Must()
+		}
+		sendAnswer(p.Case, "approve", procedure.Agree, reply{}).Must()
+		stepTo(p.Case, "meeting")
+		meeting := Object{"held": w.Today(), "due": 500, "present": 50, "issued": 50, "returned": 50, "votes": partyVotes(45, 40, 38, 10)}
+		sendAnswer(p.Case, "meeting", procedure.Submit, reply{form: meeting, attach: true}).Must()
+		correctAndConfirm(p.Case, Object{"due": 50})
+		require.Equal(t, []string{"session"}, openStageNames(p.Case))
+	})
+}

@@ -63,7 +63,7 @@ func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
 // mergeTrees is a three-way merge. force decides a conflict for after, and otherwise for version. It changes none of its arguments.
 func mergeTrees(version, before, after any, force bool) any {
 	switch {
-	case isSameTree(before, after):
+	case isSameTree(before, after), isSameTree(version, after):
 		return version
 	case isSameTree(version, before):
 		return after

@@ -27,7 +27,7 @@ func (s *Service) Correct(ctx context.Context, call idempotency.Call, number str
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		a, err := s.prepareCorrection(ctx, number, in)
 		if err != nil {
-			return s.refuseOrReplay(ctx, call, a, err)
+			return s.refuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
 		}
 		return s.storeAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
 	})

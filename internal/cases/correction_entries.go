@@ -121,13 +121,21 @@ func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
 		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) {
 			first--
 		}
-		i := slices.IndexFunc(p.entries[first:], func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, edit.Field()) })
+		i := slices.IndexFunc(p.entries[first:], func(e entry) bool { return p.isEnteredAt(e, edit.Field()) })
 		if i < 0 {
 			return nil, p.errNotEntered(edit.Field())
 		}
 		slips = append(slips, slip{edit.Field(), p.entries[first+i]})
 	}
 	return slips, nil
+}
+
+// isEnteredAt reports whether the author of an entry types a field. That of the filing also types those which it proposes early.
+func (p casePast) isEnteredAt(e entry, field string) bool {
+	if e.task.ID == "" && slices.Contains(p.proc.Early, field) {
+		return slices.Contains(procedure.NewPatch(nil, e.Fields).Members(), field)
+	}
+	return p.proc.IsEnteredAt(e.task.Stage, field)
 }
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.

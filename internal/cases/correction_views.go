@@ -154,7 +154,7 @@ func (p casePast) entriesOf(field string) (written []entry) {
 	for _, e := range p.entries {
 		var form map[string]json.RawMessage
 		_ = json.Unmarshal(e.Fields, &form) // a stored form is an object
-		if p.proc.IsEnteredAt(e.task.Stage, field) {
+		if p.isEnteredAt(e, field) {
 			able = append(able, e)
 			if !procedure.IsSameJSON(previous, form[field]) {
 				written = slices.Insert(written, 0, e)

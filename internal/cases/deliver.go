@@ -193,6 +193,9 @@ func (s *Service) sendAndSettle(ctx context.Context, c record.Command, complete 
 // input is saved as a draft.
 func (s *Service) sendForUser(ctx context.Context, c record.Command, t *record.Task) (procedure.Receipt, error) {
 	return s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error {
+		if c.Action == procedure.ActCorrect { // a draft could hold only its reason
+			return refusal
+		}
 		if now, err := s.Reader.Task(ctx, access.From(ctx).Scope, c.Task); err == nil {
 			t = &now
 		}

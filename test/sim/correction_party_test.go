@@ -179,3 +179,23 @@ func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 		require.Equal(t, []string{"session"}, openStageNames(p.Case))
 	})
 }
+
+func TestTwoSwappedNamesAreCorrectedAfterLaterEntries(t *testing.T) {
+	story(t, func(w *World) {
+		p := fileScriptedParty(w)
+		p.elect(45, 40, 38, 10)
+		votes := partyVotes(45, 40, 38, 10)
+		votes[2].Name, votes[3].Name = votes[3].Name, votes[2].Name
+		correctAndConfirm(p.Case, Object{"votes": votes})
+		requireWords(t, noticeTexts(p.Case, procedure.NoticeOfCorrection)[0], "现为：委员：丁一、于二、李四")
+	})
+}
+
+func TestARefusedCorrectionLeavesNoDraft(t *testing.T) {
+	story(t, func(w *World) {
+		p := fileScriptedParty(w)
+		refused := correct(p.Case, p.secretary, Object{"community": w.Communities[1].Code})
+		require.True(t, refused.Says("correction.final"))
+		require.NotContains(t, refused.Problem.Detail, "草稿")
+	})
+}

@@ -153,3 +153,12 @@ func TestTheStreetConfirmsThePublishedNumbersOfAConvention(t *testing.T) {
 		require.Equal(t, procedure.Rejected, c.Case.State)
 	})
 }
+
+func TestABodyThatTheFilingProposesIsCorrectedBeforeItIsAskedFor(t *testing.T) {
+	story(t, func(w *World) {
+		form := Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": "residents"}
+		c := mustFile(w.Actor("0101", procedure.CommunityDirector), "convention", form)
+		correctAndConfirm(c, Object{"body": "households"})
+		require.Equal(t, "households", c.Form()["body"])
+	})
+}

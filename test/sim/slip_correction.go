@@ -99,8 +99,7 @@ func (s *slipRun) checkOthersRefused(path string, body Object) {
 	}
 }
 
-// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's own text,
-// without the sentence about the saved draft that a response adds.
+// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's text.
 func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 	_, remedy, _ := strings.Cut(why, "。")
 	switch now := s.states[s.number]; {

@@ -141,6 +141,15 @@ const (
 	NoticeOfCorrection = "Correction"
 )
 
+// RoundNote returns what follows the title of a stage from its second round on. The rounds of ConfirmationStage repeat nothing: each
+// asks another post, or about another correction.
+func RoundNote(stage string, round int) string {
+	if round < 2 || stage == ConfirmationStage {
+		return ""
+	}
+	return fmt.Sprintf("（第 %d 轮）", round)
+}
+
 // Reconsider is the answer of a reviewer who accepts a correction, and wants to decide again in the light of it.
 const Reconsider Answer = "reconsider"
 

@@ -108,3 +108,10 @@ func TestCorrectionNoticeHasTheReadersOfItsNoticeAndNoPeriod(t *testing.T) {
 		What: NoticeOfCorrection, Corrects: "N.n3", Title: "更正公告：名单", Text: "2026年11月2日发布的《名单》有误，现更正如下。", Local: true, Signed: "街道",
 	}, got)
 }
+
+func TestOnlyARepeatedRoundIsNumbered(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, RoundNote("vetting", 1))
+	require.Equal(t, "（第 2 轮）", RoundNote("vetting", 2))
+	require.Empty(t, RoundNote(ConfirmationStage, 2))
+}

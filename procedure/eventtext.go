@@ -114,10 +114,7 @@ var describers = map[EventType]describer{
 		return actorPrefix(e) + "解除挂起，恢复办理。办件自" + formatDay(p.Since, e.At) + "起挂起。"
 	}),
 	StageEntered: newDescriber("stage", func(_ Event, p Entered) string {
-		text := "进入「" + p.Title + "」"
-		if p.Round > 1 {
-			text += fmt.Sprintf("（第 %d 轮）", p.Round)
-		}
+		text := "进入「" + p.Title + "」" + RoundNote(p.Stage, p.Round)
 		if p.Why != "" {
 			text += "，因为" + p.Why
 		}

@@ -22,9 +22,7 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 		for _, t := range group {
 			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
 				Text: strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion)}
-			if t.Round > 1 {
-				o.Stage += fmt.Sprintf("（第 %d 轮）", t.Round)
-			}
+			o.Stage += procedure.RoundNote(t.Stage, t.Round)
 			switch n := len(t.AlsoFor); {
 			case n == 1:
 				o.Text += "\n（同一人还代表" + t.AlsoFor[0] + "办理）"

@@ -3,6 +3,11 @@ import type { Task } from "../api/types";
 /** The stage in which a correction is confirmed (procedure.ConfirmationStage). It is on no procedure's path. */
 export const confirmationStage = "Correction";
 
+/** What follows the title of a stage from its second round on. The rounds of a confirmation repeat nothing. */
+export function roundNote({ stage, round }: { stage: string; round: number }): string {
+  return round > 1 && stage !== confirmationStage ? `（第 ${round} 轮）` : "";
+}
+
 interface StageDef {
   name: string;
   title: string;

@@ -3,6 +3,7 @@ import type { CaseDetail, Task } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
 import { moment, shortDay } from "../../lib/dates";
 import { samePerson } from "../../lib/names";
+import { roundNote } from "../../lib/stages";
 
 /** What everyone said, by stage and round. */
 export function OpinionTab({ detail }: { detail: CaseDetail }) {
@@ -16,7 +17,7 @@ export function OpinionTab({ detail }: { detail: CaseDetail }) {
         <section key={g.key} className="form-read">
           <h3>
             {g.title}
-            {g.round > 1 ? `（第 ${g.round} 轮）` : ""}
+            {roundNote(g)}
           </h3>
           <ul className="opinions">
             {g.tasks.map((t) => (
@@ -45,6 +46,7 @@ export function OpinionTab({ detail }: { detail: CaseDetail }) {
 
 interface OpinionGroup {
   key: string;
+  stage: string;
   title: string;
   round: number;
   tasks: Task[];
@@ -56,7 +58,7 @@ function opinionGroups(tasks: Task[]): OpinionGroup[] {
   const ended = tasks.filter((t) => t.state === "done" || t.state === "closed");
   for (const t of [...ended].sort((a, b) => a.opened_at.localeCompare(b.opened_at))) {
     const key = `${t.stage}#${t.round}`;
-    const group = groups.get(key) ?? { key, title: t.title, round: t.round, tasks: [] };
+    const group = groups.get(key) ?? { key, stage: t.stage, title: t.title, round: t.round, tasks: [] };
     groups.set(key, group);
     group.tasks.push(t);
   }

@@ -6,6 +6,7 @@ import { DueTag, HolderTag } from "../../components/Tags";
 import { answersByStage, counter, isMany, isOpen } from "../../lib/answers";
 import { lastDay, moment, shortDay } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
+import { roundNote } from "../../lib/stages";
 import { waitTitle } from "./notes";
 
 /** Of more tasks than this only the most pressing are listed at first. */
@@ -39,7 +40,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
               <HolderTag holder={t.holder} mine={t.my} acting={t.for} />
               <p className="muted">
                 {t.title}
-                {t.round > 1 ? `（第 ${t.round} 轮）` : ""}
+                {roundNote(t)}
                 {t.sign && signs[t.sign] ? ` · ${signs[t.sign]}` : ""}
                 {t.added && added[t.added] ? ` · ${added[t.added]}` : ""}
                 {t.owner ? ` · 受 ${t.owner.user_name || t.owner.unit_name} 委派` : ""}

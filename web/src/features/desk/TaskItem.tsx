@@ -7,6 +7,7 @@ import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { added, holderTitle, signs } from "../../lib/names";
 import { postFor } from "../../lib/posts";
+import { roundNote } from "../../lib/stages";
 
 interface Props {
   row: TaskRow;
@@ -54,7 +55,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
         <p className="task-meta">
           <span>
             {task.title}
-            {task.round > 1 ? `（第 ${task.round} 轮）` : ""}
+            {roundNote(task)}
             {task.subject ? ` · ${task.subject}` : ""}
           </span>
           <span className="num">{task.case}</span>

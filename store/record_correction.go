@@ -128,6 +128,9 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
 	}
 	f.c.Correction = nil
+	if !f.c.State.Open() {
+		f.c.ResultNote = "办结以后有过更正：结果是办结时的记录，其中的内容以更正后的为准。"
+	}
 	return f.applyNewForm(e, p.Amends)
 }
 

@@ -157,7 +157,7 @@ func (s *Service) archiveChildCases(ctx context.Context, m Loaded, list *Archive
 	}
 	for _, c := range family.Children {
 		title := c.KindName + " " + c.Number
-		list.Add(title, ArchiveFile{Name: c.KindName, What: cmp.Or(c.Result, "正在办理"), At: c.StartedAt, Link: CasePage(c.Number, "")})
+		list.Add(title, ArchiveFile{Name: c.KindName, What: cmp.Or(c.NotedResult(), "正在办理"), At: c.StartedAt, Link: CasePage(c.Number, "")})
 		of, err := s.loadForReading(ctx, c.Number)
 		if err != nil {
 			return err

@@ -257,8 +257,8 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 		return procedure.Sentence{}, err
 	}
 	now := s.Clock.Now()
-	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.Result, Closed: m.Case.ClosedAt, Still: m.Case.Suspended,
-		AtOnce: m.proc.AtOnce}
+	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
+		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce}
 	for _, t := range m.Tasks {
 		if !t.Unfinished() || t.Optional || m.Case.Correction.IsHolding(t.Stage) || m.Case.Correction.HasAnswerTo(t.ID) {
 			continue

@@ -19,6 +19,7 @@ type Case struct {
 	State         procedure.CaseState `json:"state"`
 	StateName     string              `json:"state_name,omitempty"` // in the words of its procedure
 	Result        string              `json:"result,omitempty"`
+	ResultNote    string              `json:"result_note,omitempty" doc:"to be shown with the result: the case has been corrected since it ended"`
 	District      string              `json:"district"`
 	Unit          string              `json:"unit"` // the initiator's unit
 	UnitName      string              `json:"unit_name"`
@@ -53,6 +54,14 @@ type Case struct {
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
 	// Urgency is empty for a built-in procedure, and for a case of an earlier release: see IsEmergency.
 	Urgency procedure.Urgency `json:"urgency,omitempty"`
+}
+
+// NotedResult returns the result, and its note if it has one.
+func (c Case) NotedResult() string {
+	if c.ResultNote == "" {
+		return c.Result
+	}
+	return procedure.FullStop(c.Result) + c.ResultNote
 }
 
 // IsEmergency reports whether c.Urgency is Emergency or, if that is empty, whether the title starts with 【紧急】. The title is

@@ -44,7 +44,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 			segment, ended = "", formatDateAndMinute(*c.ClosedAt)
 		}
 		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, describeNextHolder(c), c.NextDay,
-			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatDateAndMinute(c.StartedAt), ended, c.Result})
+			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatDateAndMinute(c.StartedAt), ended, c.NotedResult()})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
 		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatDateAndMinute(f.Now), len(list), cases.MaxExported)}}}

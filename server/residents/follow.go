@@ -163,7 +163,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		return nil, err
 	}
 	if !out.Open {
-		out.Sentence = procedure.FullStop(desk.Case.Result)
+		out.Sentence = procedure.FullStop(desk.Case.NotedResult())
 	}
 	clocks, err := s.Cases.Deadlines(ctx, handled)
 	if err != nil {

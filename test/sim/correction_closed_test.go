@@ -72,7 +72,8 @@ func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T)
 		require.Len(t, notices, 1)
 		requireWords(t, notices[0], "现为：委员：李四、于二、王三")
 		require.Empty(t, p.OpenTasks())
-		ended.Seq = p.Case.Case.Seq
+		requireWords(t, w.readPage(p.Number).Sentence.Text, ended.Result, "办结以后有过更正")
+		ended.Seq, ended.ResultNote = p.Case.Case.Seq, p.Case.Case.ResultNote
 		require.Equal(t, ended, p.Case.Case)
 		require.Len(t, messagesOf(p.secretary, notify.Corrected), 1)
 

@@ -86,7 +86,7 @@ export function ChildResults({ detail }: { detail: CaseDetail }) {
         {c.title}
       </Link>{" "}
       <StateTag state={c.state} name={c.state_name} />
-      <p className="muted">{[c.number, c.result].filter(Boolean).join(" · ")}</p>
+      <p className="muted">{[c.number, c.result, c.result_note].filter(Boolean).join(" · ")}</p>
     </li>
   );
   return (

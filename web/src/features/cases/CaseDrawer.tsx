@@ -31,7 +31,7 @@ export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void 
           </dd>
           <dt>状态</dt>
           <dd>
-            <StateTag state={c.state} name={c.state_name} /> {c.result}
+            <StateTag state={c.state} name={c.state_name} /> {c.result} {c.result_note}
           </dd>
           <dt>所在环节</dt>
           <dd>{c.next_title || c.segment || "无"}</dd>

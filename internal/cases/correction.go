@@ -160,6 +160,21 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	return s.assess(ctx, past, slips, wanted, by)
 }
 
+// followClosedCase lets the module of a case that has been corrected after its end update its copies.
+func (s *Service) followClosedCase(ctx context.Context, c record.Case) error {
+	if c.ResultNote == "" {
+		return nil
+	}
+	m, err := s.loadForReading(ctx, c.Number)
+	if err != nil {
+		return err
+	}
+	if follow := s.extension(m.proc).FollowClosed; follow != nil {
+		return follow(ctx, c)
+	}
+	return nil
+}
+
 // WithdrawCorrection withdraws the correction that waits for its confirmation.
 func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call, number string) (*ActionResult, error) {
 	m, err := s.loadForReading(ctx, number)

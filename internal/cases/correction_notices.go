@@ -57,9 +57,11 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Pos
 			return writtenNotice{}, err
 		}
 	}
-	written := writtenNotice{title: drafted.Title, text: drafted.Blocks().String(), facts: drafted.Facts}
-	if a.intake.WriteNotice == nil {
-		return written, nil
+	enclosed, err := a.writeEnclosure(v, n)
+	body := blocks.Join(drafted.Blocks(), enclosed)
+	written := writtenNotice{title: drafted.Title, text: body.String(), facts: drafted.Facts}
+	if a.intake.WriteNotice == nil || err != nil {
+		return written, err
 	}
 	before := v.events
 	if len(later) > 0 && later[0].Type == procedure.CaseClosed {
@@ -69,11 +71,36 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Pos
 	if err != nil {
 		return written, err
 	}
-	written.text = blocks.Join(drafted.Blocks(), added.Body).String()
+	written.text = blocks.Join(body, added.Body).String()
 	if added.Facts != nil {
 		written.facts, err = json.Marshal(added.Facts)
 	}
 	return written, err
+}
+
+// writeEnclosure returns what is published with the notice n in a variant: a text of the form, or the work that a list admits.
+func (a *assessment) writeEnclosure(v variant, n procedure.Posted) (blocks.Body, error) {
+	if field, has := a.intake.Corrections.Enclosures[n.What]; has {
+		var form map[string]any
+		err := json.Unmarshal(v.form, &form)
+		text, _ := form[field].(string)
+		return blocks.Text(text), err
+	}
+	hasWork := func(e procedure.Event) bool {
+		var list procedure.Published
+		return e.Type == procedure.ListPublished && len(e.Fields) > 0 && json.Unmarshal(e.Data, &list) == nil && list.Version == n.Version
+	}
+	if a.intake.ListEntry == nil || !slices.ContainsFunc(v.events, hasWork) {
+		return nil, nil
+	}
+	units := a.who.Units()
+	work, err := a.intake.ListEntry(v.form, v.events, func(codes []string) ([]string, error) {
+		return procedure.Map(units.Successors(codes), func(code string) string { return units[code].Name }), nil
+	})
+	if work == nil || err != nil {
+		return nil, err
+	}
+	return a.intake.ListNotice(*work), nil
 }
 
 // draftNewReceipt returns the receipt to issue when the facts change from was to is, or nil if the case has none or its text stays.

@@ -120,6 +120,11 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	switch {
 	case err == nil:
 		out.Case = &kase
+		if c.Correction != nil {
+			if err := s.followClosedCase(ctx, kase); err != nil {
+				return nil, err
+			}
+		}
 		if c.Action == procedure.ActAmend {
 			if out.Task, err = s.findOpenTask(ctx, access.From(ctx).Scope, c.Case, c.Stage); err != nil {
 				return nil, err

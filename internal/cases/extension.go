@@ -21,6 +21,9 @@ type Extension struct {
 	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
+	// FollowClosed updates what the module has copied from a closed case, which has no workflow to do so, after a correction. It must be
+	// idempotent.
+	FollowClosed func(ctx context.Context, c record.Case) error
 	// Archive adds the module's documents to the archive of a case.
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
 	// NoticeText completes the recorded text of a notice for display and print.

@@ -1,6 +1,10 @@
 package admission
 
-import "gongzhi/procedure"
+import (
+	"strings"
+
+	"gongzhi/procedure"
+)
 
 // ListedFields are the fields of the form that the district's list shows, apart from the communities.
 var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
@@ -34,4 +38,14 @@ func corrections() procedure.CorrectionRules {
 		},
 		Instead: "请撤销这件事，按正确的内容重新申请",
 	}
+}
+
+// draftNotice returns the sentence in which the notice n of a new list names the work. That of a removal has none.
+func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
+	for _, why := range []string{"附条件准入：", "准入：", "更正："} {
+		if strings.Contains(n.Text, "。"+why) {
+			return procedure.Posted{Text: why + f.Title}
+		}
+	}
+	return procedure.Posted{}
 }

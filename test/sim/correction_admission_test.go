@@ -171,6 +171,7 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 		correctAndConfirm(c, Object{"title": want.Title, "content": want.Part, "end": end})
 		require.Equal(t, []procedure.ListItem{want}, w.listedItems())
 		requireWords(t, noticeTexts(c, "")[1], "更正：协助网点核对", "带路并说明用途", end.Long())
+		requireWords(t, noticeTexts(c, procedure.NoticeOfCorrection)[0], "现为：准入：协助网点核对", "带路并说明用途")
 		require.True(t, c.Waiting("execution").Until.Equal(end.End()))
 		w.loseEngine()
 

@@ -162,3 +162,19 @@ func TestABodyThatTheFilingProposesIsCorrectedBeforeItIsAskedFor(t *testing.T) {
 		require.Equal(t, "households", c.Form()["body"])
 	})
 }
+
+func TestThePollOfAClosedVoteGetsItsCorrectedName(t *testing.T) {
+	voteStory(t, func(p *consentPoll) {
+		sendAnswer(p.Case, "advice", procedure.Object, reply{opinion: "条件不成熟。"}).Must()
+		require.False(t, p.Open())
+		correctAndConfirm(p.Case, Object{"title": "屋面改造"})
+		require.Equal(t, "望江花园：屋面改造", p.poll().Title)
+	})
+}
+
+func TestTheDisplayedTextOfAConventionGetsACorrectionNotice(t *testing.T) {
+	conventionStory(t, func(c *Case) {
+		correctAndConfirm(c, Object{"text": "一、遛狗须牵绳。"})
+		requireWords(t, noticeTexts(c, procedure.NoticeOfCorrection)[0], "草案征求意见", "现为：一、遛狗须牵绳")
+	})
+}

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"log/slog"
 	"time"
 
@@ -60,6 +61,7 @@ type Store interface {
 	LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error)
 	AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error
 
+	CorrectPoll(ctx context.Context, t ballot.Terms) error
 	AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error)
 	WithholdAreas(ctx context.Context, number string) error
 	EnterSheet(ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time) (ballot.Sheet, *ballot.Receipt, error)
@@ -87,6 +89,7 @@ type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Case(ctx context.Context, s record.Scope, number string) (record.Case, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/server/rest"
 )
 
@@ -33,7 +34,7 @@ func (h *Handlers) Module() module.Module {
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
-			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess,
+			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess, FollowClosed: h.renamePoll,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
@@ -44,4 +45,22 @@ func (h *Handlers) Module() module.Module {
 			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, reportFailedSendings),
 		},
 	}
+}
+
+// renamePoll gives the poll of a closed case the corrected names of its scheme and estate.
+func (h *Handlers) renamePoll(ctx context.Context, c record.Case) error {
+	poll, err := h.Store.Poll(ctx, c.Number)
+	if err != nil {
+		return err
+	}
+	raw, err := h.Reader.CaseForm(ctx, c.Number)
+	if err != nil {
+		return err
+	}
+	form, err := consent.Parse(raw)
+	if err != nil {
+		return err
+	}
+	poll.Title, poll.Estate = c.Title, form.Estate
+	return h.Store.CorrectPoll(ctx, poll.Terms)
 }

@@ -15,7 +15,21 @@ import (
 
 // admissionModel drives 社区工作准入.
 func admissionModel() Model {
-	return Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: admissionPlan{}.drive}
+	return Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: admissionPlan{}.drive,
+		Precede: precedeAdmission}
+}
+
+// precedeAdmission sometimes has an application completed or rejected, to which the next one can refer.
+func precedeAdmission(w *World) {
+	if w.Chance(50) {
+		return
+	}
+	plan := admissionPlan{detours: map[string][]procedure.Answer{"decision": {Pick(w, []procedure.Answer{procedure.Agree, procedure.Object})}}}
+	start := addWorkingDays(w.Today(), admissionLeadDays+1)
+	form := sampleform.Override(admissionApplication(w, start), Object{"end": start.AddDays(1).String(), "communities": w.someOf(w.Communities, 1)})
+	_, r := w.FileDriven(w.Actor(departmentsWith(procedure.DepartmentClerk)[0], procedure.DepartmentClerk), "admission", form, plan.drive)
+	r.Must()
+	w.PlayOut()
 }
 
 // admissionDetours are the answers that leave the shortest path, each with the percentage of cases that give it once.
@@ -93,7 +107,7 @@ func fileAdmission(w *World) {
 		by = referToEarlierAdmission(by, form)
 	}
 	switch {
-	case w.Chance(20):
+	case w.Chance(20), w.tape != nil && w.Chance(20):
 		start := w.Today().AddDays(w.Between(0, 10))
 		form["urgent"] = true
 		form["declaration"] = "临政发〔2026〕7号"
@@ -102,6 +116,10 @@ func fileAdmission(w *World) {
 	case len(w.Cases) > 0 && w.Chance(25):
 		form["term"] = "long_term"
 		delete(form, "end")
+	}
+	if w.tape != nil { // slips need the optional fields too
+		form["not_negative"] = "由我局负责，社区只告知居民"
+		form["demands"] = Object{"plaque": false, "body": false, "ledger": false, "appraisal": false, "system": false}
 	}
 	_, r := w.FileDriven(by, "admission", form, drawAdmissionPlan(w).drive)
 	r.Must()

@@ -49,6 +49,9 @@ func fileVote(w *World, aim voteAim, fixed Object) *consentPoll {
 	if kind == ownersVote && w.Chance(25) {
 		form["platform"], form["extension"] = "市业主决策平台", 0
 	}
+	if w.tape != nil { // slips need the optional fields too
+		form["hidden"], form["proposal"] = true, "屋面多处漏水。"
+	}
 	maps.Copy(form, fixed)
 	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
 		form["areas"] = "thresholds"

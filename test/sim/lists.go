@@ -25,6 +25,9 @@ func fileRefusal(w *World) {
 	if len(w.Cases) == 0 {
 		probeRefusalLimits(by, form)
 	}
+	if w.tape != nil { // slips need the optional fields too
+		form["remark"] = "已经电话说明。"
+	}
 	_, r := w.File(by, "refusal", form)
 	r.Must()
 }
@@ -86,7 +89,8 @@ func lastStageAnswers(c *Case) map[string]procedure.Answer {
 
 // revisionModel drives 年度清单调整.
 func revisionModel() Model {
-	return Model{Name: "revision", Kinds: []procedure.Kind{"revision"}, Weight: 1, Rounds: 4, File: fileRevisions, Drive: delayPlan{}.driveRevision}
+	return Model{Name: "revision", Kinds: []procedure.Kind{"revision"}, Weight: 1, Rounds: 4, File: fileRevisions, Drive: delayPlan{}.driveRevision,
+		Precede: publishSampleList}
 }
 
 // listedItems are the items of the district's list; there are none before its first version.

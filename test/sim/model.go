@@ -25,6 +25,8 @@ type Model struct {
 	Corrects bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
+	// Precede lets happen, before the clean run of a slip begins, what some fields refer to. It may be nil.
+	Precede func(w *World)
 	// Drive is called once for each case, when it is first seen. It may be nil.
 	Drive func(c *Case) Driver
 }

@@ -25,6 +25,9 @@ func fileParty(w *World) {
 
 func filePartyIn(w *World, community string) *Case {
 	form := Object{"term": w.Between(2, 9), "day": w.Today().AddDays(w.Between(20, 60)), "seats": Pick(w, []int{3, 5, 5, 7})}
+	if w.tape != nil { // slips need the optional fields too
+		form["community"] = community
+	}
 	c, r := w.File(w.Actor(community, procedure.PartySecretary), "party", form)
 	r.Must()
 	return c
@@ -154,6 +157,10 @@ func (p *partyRun) meet(t *Turn) {
 		names = append(names, name)
 	}
 	f.Votes = p.vote(f, names, f.Seats)
+	if w.tape != nil && w.Chance(65) { // slips need the further votes too
+		f.Due, f.Present, f.Issued, f.Returned = 50, 40, 40, 40
+		f.Votes = contestLastSeat(names, f.Seats, Pick(w, []int{10, 22, 22, 26}))
+	}
 	if c := f.count(true); f.valid() && len(c.tied) == 0 && c.free > 0 {
 		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
 		if w.Chance(70) {
@@ -204,6 +211,15 @@ func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
 		}
 		n = min(n, marks)
 		votes[i], marks = partyVote{names[i], n}, marks-n
+	}
+	return votes
+}
+
+// contestLastSeat gives 28 votes to one candidate for each seat but the last, and the same number to each of the next two.
+func contestLastSeat(names []string, seats, equal int) (votes []partyVote) {
+	counts := slices.Concat(slices.Repeat([]int{28}, seats-1), []int{equal, equal}, make([]int, len(names)))
+	for i, name := range names {
+		votes = append(votes, partyVote{name, counts[i]})
 	}
 	return votes
 }

@@ -77,8 +77,12 @@ func PlayClean(ctx context.Context, seed uint64, model Model, models []Model, di
 	}
 	run := &CleanRun{w: w, tape: &tape{dir: dir, revealed: map[string]*tapedStep{}}, controls: map[int]string{}}
 	w.platform.fails = func(string) bool { return false }
-	w.tape, w.Calm = run.tape, seed%2 == 0
 	w.guard(func() {
+		w.Calm = true
+		if model.Precede != nil {
+			model.Precede(w)
+		}
+		w.tape, w.Calm = run.tape, seed%2 == 0
 		model.File(w)
 		w.Observe()
 		w.playUntilClosed(int(seed%2) * livelySteps)

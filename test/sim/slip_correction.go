@@ -180,7 +180,10 @@ func (s *slipRun) checkEffect(before caseState, values Object, hashes []string) 
 	if later := s.readHashes(); !v.OK || len(later) <= len(hashes) || !slices.Equal(later[:len(hashes)], hashes) {
 		s.Fatalf("slip.record", s.number, "the earlier events do not stand: %+v", v.Broken)
 	}
-	if s.made.closed && now.State != before.State {
+	if s.made.closed && now.ResultNote == "" {
+		s.Fatalf("slip.result", s.number, "its result does not say that the case has been corrected since")
+	}
+	if s.made.closed && (now.State != before.State || now.Result != before.Result) {
 		s.Fatalf("slip.reopened", s.number, "it was %s, and is %s", before.State, now.State)
 	}
 }

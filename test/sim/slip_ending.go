@@ -31,7 +31,7 @@ func (w *World) readEnding(states caseStates) ending {
 	e := ending{cases: map[string]caseEnding{}, registers: w.readRegisters()}
 	for _, number := range slices.Sorted(maps.Keys(states)) {
 		page := w.readPage(number)
-		e.cases[number] = caseEnding{states[number], page.Notices, w.readDocuments(number)}
+		e.cases[number] = caseEnding{states[number], page.Notices, w.readDocuments(states[number])}
 		if page.Contract != nil && page.Contract.ID != "" {
 			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
 		}
@@ -44,9 +44,9 @@ func (w *World) readPage(number string) (page cases.CaseDetail) {
 	return page
 }
 
-func (w *World) readDocuments(number string) map[string][]string {
+func (w *World) readDocuments(c caseState) map[string][]string {
 	var listed struct{ Items []cases.DocumentView }
-	w.Auditor.Get("/cases/" + number + "/documents").Into(&listed)
+	w.Auditor.Get("/cases/" + c.Number + "/documents").Into(&listed)
 	documents := map[string][]string{}
 	for _, d := range listed.Items {
 		if d.At.IsZero() {
@@ -58,7 +58,25 @@ func (w *World) readDocuments(number string) map[string][]string {
 	}
 	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
 	documents["notice"] = splitSentences(strings.Join(procedure.Map(documents["notice"], splitCells), "\n"))
+	documents["approval"] = procedure.Map(documents["approval"], newAnswerCoder(c.ended).Replace)
 	return documents
+}
+
+// newAnswerCoder replaces the wording of the answers to tasks by their codes. An answer that stands keeps the words of its time.
+func newAnswerCoder(tasks []record.Task) *strings.Replacer {
+	codes := map[string]string{}
+	for _, t := range tasks {
+		if option, found := (procedure.Stage{Options: t.Options}).Option(t.Answer); found {
+			for _, words := range []string{option.Label, option.Word()} {
+				codes[t.Holder.UnitName+"｜"+words] = t.Holder.UnitName + "｜" + string(t.Answer)
+			}
+		}
+	}
+	var pairs []string
+	for _, words := range slices.Backward(slices.Sorted(maps.Keys(codes))) { // a text precedes its beginnings
+		pairs = append(pairs, words, codes[words])
+	}
+	return strings.NewReplacer(pairs...)
 }
 
 func splitCells(row string) string { return strings.ReplaceAll(row, "｜", "\n") }
@@ -99,7 +117,9 @@ func (w *World) readRegisters() (lines []string) {
 		}
 	}
 	if r := w.Auditor.Get("/lists/" + DistrictCode + "/versions/current"); r.OK() {
-		lines = append(lines, flatten("list", r.Body)...)
+		var list struct{ Items json.RawMessage }
+		r.Into(&list)
+		lines = append(lines, flatten("list", list.Items)...)
 	}
 	return lines
 }
@@ -129,6 +149,8 @@ func splitSentences(text string) []string {
 var (
 	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of notices and events.
 	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
+	// listVersion matches the number of a list's version. A correction publishes one more.
+	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
 	// roundOfStage and daysAndTimes match what changes when a case goes back.
 	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
 	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
@@ -141,11 +163,11 @@ type comparison struct {
 }
 
 func (c comparison) mask(text string) string {
-	text = serialNumbers.ReplaceAllString(text, "#")
+	text = serialNumbers.ReplaceAllString(listVersion.ReplaceAllString(text, "#"), "#")
 	if c.daysAside {
 		text = daysAndTimes.ReplaceAllString(roundOfStage.ReplaceAllString(text, ""), "#")
 	}
-	return strings.ReplaceAll(text, " ", "") // documents set no spaces around figures
+	return strings.TrimRight(strings.ReplaceAll(text, " ", ""), "｜") // documents set no spaces around figures
 }
 
 // findMissing returns the lines of want that got lacks.
@@ -199,11 +221,19 @@ func (c comparison) compareContents(want, got caseEnding) {
 		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
 			missing = slices.DeleteFunc(missing, daysAndTimes.MatchString)
 		}
+		if got.ResultNote != "" { // the result stands, and says that it may quote a wrong value
+			missing = slices.DeleteFunc(missing, func(line string) bool { return c.quotes(line, want.Result) })
+		}
 		if len(missing) > 0 {
 			extra := c.findMissing(got.documents[kind], want.documents[kind])
 			c.w.Fatalf("slip.document."+kind, got.Number, "it lacks %q, and has %q", missing[0], findClosest(missing[0], extra))
 		}
 	}
+}
+
+// quotes reports whether a line has a sentence of a text.
+func (c comparison) quotes(line, text string) bool {
+	return slices.ContainsFunc(splitSentences(text), func(sentence string) bool { return strings.Contains(c.mask(line), c.mask(sentence)) })
 }
 
 // findClosest returns the line that begins or ends most like a wanted one, or "".
@@ -239,7 +269,8 @@ func (c comparison) compareNotices(want, got caseEnding) {
 				wrong = other
 			}
 		}
-		if n.Corrects == "" && len(wrong) > 0 && len(correctionsOf(got, n.ID)) == 0 {
+		isCorrection := n.Corrects != "" || n.Version != "" && strings.Contains(n.Text, "。更正")
+		if !isCorrection && len(wrong) > 0 && len(correctionsOf(got, n.ID)) == 0 {
 			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice", n.Title, wrong[0])
 		}
 	}

@@ -40,7 +40,7 @@ func TestExploreSlips(t *testing.T) {
 		repeatSlip(t, ModelFor(*seedFlag, models))
 		return
 	case *seedFlag != 0:
-		first, count = *seedFlag, 1
+		first, count, models = *seedFlag, 1, []Model{ModelFor(*seedFlag, models)}
 	case *forFlag == 0 && count == 0:
 		t.Skip("make slips runs it")
 	case first == 0:
@@ -59,11 +59,12 @@ func TestExploreSlips(t *testing.T) {
 		wg.Go(func() {
 			for n := taken.Add(1) - 1; ctx.Err() == nil && (count == 0 || n < uint64(count)); n = taken.Add(1) - 1 {
 				seed, began := first+n, time.Now()
-				model := ModelFor(seed, models)
+				model, done := report.ChooseModel()
 				assert.NoError(t, withCleanRun(t.Context(), seed, model, func(run *CleanRun) error {
 					run.Losses = *lossFlag
 					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s in %s", s.Violation.Rule, s.Procedure) })
 				}))
+				done(time.Since(began))
 				t.Logf("%s seed %d took %s; so far %s", model.Name, seed, time.Since(began).Round(time.Second), report.Summary())
 			}
 		})

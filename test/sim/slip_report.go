@@ -10,7 +10,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -18,6 +20,7 @@ import (
 type SlipReport struct {
 	mu       sync.Mutex
 	seeds    int
+	models   []*modelShare
 	writable []fieldKey // the top-level fields of the chosen models' procedures
 	fields   map[fieldKey]*fieldCount
 	failures []*slipGroup
@@ -25,12 +28,19 @@ type SlipReport struct {
 	unclean  []Violation // of clean runs
 }
 
+// modelShare is how much of a run a model has had.
+type modelShare struct {
+	Model
+	spent time.Duration
+	kinds []string // that it drives, and of the other cases that its seeds have opened
+}
+
 type fieldKey struct{ procedure, field string }
 
 type fieldCount struct {
 	replays  int
 	verdicts map[Verdict]int
-	finals   map[string]int // by the text of the refusal
+	finals   []string // the texts of the refusals, without numbers of cases
 }
 
 // slipGroup is the slips that have failed, or stayed untested, in one way in one procedure.
@@ -44,6 +54,11 @@ type slipGroup struct {
 // NewSlipReport expects the writable fields of the procedures and templates that the models drive.
 func NewSlipReport(models []Model) *SlipReport {
 	r := &SlipReport{fields: map[fieldKey]*fieldCount{}}
+	for _, m := range models {
+		if m.Weight > 0 {
+			r.models = append(r.models, &modelShare{Model: m, kinds: procedure.Map(m.Kinds, func(k procedure.Kind) string { return string(k) })})
+		}
+	}
 	for _, p := range listProcedures() {
 		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
 			for _, field := range listWritable(p) {
@@ -66,9 +81,51 @@ func listWritable(p procedure.Procedure) []string {
 
 func (r *SlipReport) countOf(key fieldKey) *fieldCount {
 	if r.fields[key] == nil {
-		r.fields[key] = &fieldCount{verdicts: map[Verdict]int{}, finals: map[string]int{}}
+		r.fields[key] = &fieldCount{verdicts: map[Verdict]int{}}
 	}
 	return r.fields[key]
+}
+
+const (
+	// maxUrgency is how many times as much time a model gets while its fields are unreached.
+	maxUrgency = 6
+	// usualSeed is the time that counts for a seed while it is being played.
+	usualSeed = 10 * time.Second
+	// minSlips is after how many slips a seed gives way to the next, if that may reach fields which this one cannot.
+	minSlips = 8
+)
+
+// ChooseModel returns the model that has had the least time for its unreached fields, and a function to call with the time of its seed.
+func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	unreached := r.Unreached()
+	load := func(m *modelShare) time.Duration {
+		return m.spent / time.Duration(min(1+m.countFields(unreached), maxUrgency))
+	}
+	m := slices.MinFunc(r.models, func(a, b *modelShare) int { return cmp.Compare(load(a), load(b)) })
+	m.spent += usualSeed
+	return m.Model, func(took time.Duration) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		m.spent += took - usualSeed
+	}
+}
+
+// countFields returns how many of some fields, by procedure, the model can write.
+func (m *modelShare) countFields(fields map[string][]string) (n int) {
+	for _, kind := range m.kinds {
+		n += len(fields[kind])
+	}
+	return n
+}
+
+// isExhausted reports whether a model has unreached fields, and each of the remaining targets of its seed has been tried before.
+func (r *SlipReport) isExhausted(model *modelShare, targets []Target) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isNew := func(t Target) bool { return r.countOf(fieldKey{t.Procedure, t.Field}).replays == 0 }
+	return model.countFields(r.Unreached()) > 0 && !slices.ContainsFunc(targets, isNew)
 }
 
 // Explore plays at most so many slips of a clean run, each in another field that matches, and the least tried fields first. It stops
@@ -77,8 +134,11 @@ func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, field
 	random := rand.New(rand.NewPCG(run.w.Seed, 4))
 	targets := slices.DeleteFunc(slices.Clone(run.Targets), func(t Target) bool { return !fields.MatchString(t.Procedure + "/" + t.Field) })
 	random.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
-	r.addRun(run)
+	model := r.addRun(run)
 	for n := 0; n < most && len(targets) > 0 && ctx.Err() == nil; n++ {
+		if n >= minSlips && r.isExhausted(model, targets) {
+			break
+		}
 		t := r.choose(targets)
 		targets = slices.DeleteFunc(targets, func(o Target) bool { return o.Procedure == t.Procedure && o.Field == t.Field })
 		slips, err := run.Spoil(context.WithoutCancel(ctx), t, random.Uint64N(1000))
@@ -94,11 +154,17 @@ func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, field
 	return nil
 }
 
-func (r *SlipReport) addRun(run *CleanRun) {
+// addRun counts a clean run, and returns its model.
+func (r *SlipReport) addRun(run *CleanRun) *modelShare {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.seeds++
 	r.unclean = append(r.unclean, run.Violations[:min(1, len(run.Violations))]...)
+	model := r.models[slices.IndexFunc(r.models, func(m *modelShare) bool { return m.Name == run.w.model.Name })]
+	for _, t := range run.Targets {
+		model.kinds = record.AppendOnce(model.kinds, t.Procedure)
+	}
+	return model
 }
 
 // choose returns the first of the targets whose field has had the fewest replays, and counts one more.
@@ -111,6 +177,8 @@ func (r *SlipReport) choose(targets []Target) Target {
 	return t
 }
 
+var caseNumber = regexp.MustCompile(`[A-Z][A-Z-]+-20\d\d-\d+`)
+
 // Add counts a slip, and reports whether it is the first to fail in its way.
 func (r *SlipReport) Add(s Slip) (isNew bool) {
 	r.mu.Lock()
@@ -119,7 +187,7 @@ func (r *SlipReport) Add(s Slip) (isNew bool) {
 	count.verdicts[s.Verdict]++
 	switch s.Verdict {
 	case Final:
-		count.finals[s.Why]++
+		count.finals = record.AppendOnce(count.finals, caseNumber.ReplaceAllString(s.Why, "…"))
 	case Failed:
 		return addToGroup(&r.failures, s.Procedure+" "+s.Violation.Rule, s)
 	case Untested:
@@ -186,10 +254,11 @@ func (r *SlipReport) Summary() string {
 		r.Count(Failed), r.Count(Untested))
 }
 
-// String lists the verdicts of each field, what stayed untested, and the fields that were never reached.
+// String lists the verdicts of each field, what stayed untested, the fields that were never reached, and the final ones by refusal.
 func (r *SlipReport) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%-60s caught corrected final failed untested", "field")
+	finals := map[string][]string{}
 	byName := func(a, b fieldKey) int {
 		return cmp.Or(cmp.Compare(a.procedure, b.procedure), cmp.Compare(a.field, b.field))
 	}
@@ -198,8 +267,8 @@ func (r *SlipReport) String() string {
 		if v := count.verdicts; len(v) > 0 {
 			fmt.Fprintf(&b, "\n%-60s %6d %9d %5d %6d %8d", key.procedure+"/"+key.field, v[Caught], v[Corrected], v[Final], v[Failed], v[Untested])
 		}
-		for _, text := range slices.Sorted(maps.Keys(count.finals)) {
-			fmt.Fprintf(&b, "\n    final %d times: %s", count.finals[text], text)
+		for _, text := range count.finals {
+			finals[text] = append(finals[text], key.procedure+"/"+key.field)
 		}
 	}
 	for _, g := range r.untested {
@@ -208,6 +277,10 @@ func (r *SlipReport) String() string {
 	unreached := r.Unreached()
 	for _, name := range slices.Sorted(maps.Keys(unreached)) {
 		fmt.Fprintf(&b, "\nnever reached in %s: %s", name, strings.Join(unreached[name], " "))
+	}
+	byFields := func(a, b string) int { return cmp.Or(slices.Compare(finals[a], finals[b]), cmp.Compare(a, b)) }
+	for _, text := range slices.SortedFunc(maps.Keys(finals), byFields) {
+		fmt.Fprintf(&b, "\nfinal: %s\n  %s", strings.Join(finals[text], " "), text)
 	}
 	fmt.Fprintf(&b, "\n%d seeds: %s", r.seeds, r.Summary())
 	return b.String()

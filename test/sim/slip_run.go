@@ -62,8 +62,11 @@ func (s *slipRun) play() {
 func (s *slipRun) enterSlip() bool {
 	field := s.value.path[0]
 	tried := []any{s.value.value}
-	for range maxAttempts {
+	for attempt := range maxAttempts {
 		wrong := s.spoil(s.value, s.clientOf(s.entry).Attach)
+		if others := listNeighbours(s.entry.form, s.value.value); attempt >= maxAttempts/2 && len(others) > 0 {
+			wrong = Pick(s.World, others)
+		}
 		if slices.ContainsFunc(tried, func(v any) bool { return isSameValue(v, wrong) }) {
 			continue
 		}

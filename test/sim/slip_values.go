@@ -129,6 +129,29 @@ func (w *World) spoil(v typedValue, attach func() string) any {
 	panic(fmt.Sprintf("no slip for %T", v.value))
 }
 
+// listNeighbours returns the other texts of each list or column of a form that has the text value: whom one might have picked instead.
+func listNeighbours(form Object, value any) (others []any) {
+	if text, isText := value.(string); !isText || text == "" || fileID.MatchString(text) {
+		return nil
+	}
+	for _, field := range slices.Sorted(maps.Keys(form)) {
+		rows, _ := form[field].([]any)
+		var names []any
+		for _, row := range rows {
+			if object, isObject := row.(Object); isObject {
+				row = object["name"]
+			}
+			if _, isText := row.(string); isText {
+				names = append(names, row)
+			}
+		}
+		if slices.Contains(names, value) {
+			others = append(others, slices.DeleteFunc(names, func(name any) bool { return name == value })...)
+		}
+	}
+	return others
+}
+
 var fileID = regexp.MustCompile(`^[A-Z2-7]{26}$`)
 
 // spoilNumber changes one digit, or forgets the last or doubles it.

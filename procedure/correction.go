@@ -76,6 +76,7 @@ type Rework struct {
 	Stages  []string `json:"stages,omitempty"`  // are asked again
 	Notices []string `json:"notices,omitempty"` // by Posted.What: are published and displayed again
 	Lines   []string `json:"lines,omitempty"`   // of a definition: are evaluated and carried out again
+	Loops   []string `json:"loops,omitempty"`   // of a definition: their jump to an earlier line is undone first
 }
 
 // Proposal is the payload of CorrectionProposed. The event's Fields are the form as the proposer wants it.

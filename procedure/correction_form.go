@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// WithValues returns the form with some fields replaced by values, a JSON object in which null clears a field. It also returns the
-// findings about values that are out of bounds. It refuses an unknown field.
+// WithValues returns the form with some fields replaced by values, a JSON object in which null clears a field. A Table keeps the
+// rows that values omits. It also returns the findings about values that are out of bounds. It refuses an unknown field.
 func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []Finding, error) {
 	given := decodeObject(p.Normalized(values))
 	if given == nil {
@@ -20,6 +20,9 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 	for _, field := range slices.Sorted(maps.Keys(given)) {
 		if _, known := schema.Properties[field]; !known {
 			return nil, nil, Invalidf(errMalformed.Code, "表格里没有栏目 %.40q。", field)
+		}
+		if p.findTable(field) != nil {
+			given[field] = withOtherRows(given[field], edited[field])
 		}
 		found = append(found, p.findOutOfBounds(schema, field, edited[field], given[field])...)
 		edited[field] = given[field]

@@ -23,6 +23,9 @@ type Sequel struct {
 	Notices []Redrafted
 	Letters []IssuedLetter // to issue again
 	Lanes   []LaneFacts
+	// Retracted are the notices, and Withdrawn the register entries, of the lines that the corrected path does not have.
+	Retracted []PostedNotice
+	Withdrawn []Registered
 }
 
 // Redrafted is a published notice, with its title and text as they read with the slip and without it.

@@ -106,6 +106,22 @@ func putRows(form jsonObject, table string, rows []jsonObject) {
 	}
 }
 
+// SetsOf returns the unit and the period of each row of a Table's value.
+func SetsOf(table json.RawMessage) []Set { return Map(selectRows(table, Set{}.Covers), setOf) }
+
+// RowsOf returns a Table's value with only the rows of some sets.
+func RowsOf(table json.RawMessage, sets []Set) json.RawMessage {
+	return encodeTree(selectRows(table, func(s Set) bool { return slices.Contains(sets, s) }))
+}
+
+// withOtherRows returns the rows given of a Table together with the stored rows of the other sets.
+func withOtherRows(given, stored json.RawMessage) json.RawMessage {
+	sets, form := SetsOf(given), jsonObject{}
+	others := selectRows(stored, func(s Set) bool { return !slices.Contains(sets, s) })
+	putRows(form, TablePrefix, append(others, selectRows(given, Set{}.Covers)...))
+	return form[TablePrefix]
+}
+
 // editObject decodes a JSON object, applies change and encodes the result. It returns any other JSON value unchanged.
 func editObject(raw json.RawMessage, change func(form jsonObject)) json.RawMessage {
 	var form jsonObject

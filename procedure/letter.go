@@ -22,6 +22,8 @@ type IssuedLetter struct {
 	Tables  []string          `json:"tables,omitempty"` // the fields of rows that are not private
 	// First is the event of the letter that a correction issues again. The answers that it quotes are those before that event.
 	First int64 `json:"first,omitempty"`
+	// Withdraws is set if it only says that the letter which it replaces is withdrawn.
+	Withdraws bool `json:"withdraws,omitempty"`
 }
 
 // The parts of a stage's last answer that a letter can quote, as {stage.opinion}.

@@ -26,6 +26,8 @@ type Registered struct {
 	// Replaces is the event of an earlier entry that a correction writes again, and EnteredAt the time of that entry.
 	Replaces  int64     `json:"replaces,omitempty"`
 	EnteredAt time.Time `json:"entered_at,omitzero"`
+	// Withdrawn is set if the correction removes that entry instead.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // Column is a field of a form in a register. Fields of the same title are the same column, whatever the procedure.

@@ -124,3 +124,19 @@ func PastOf(ctx context.Context, number string) (Past, bool) {
 	p, ok := ctx.Value(pastKey{}).(Past)
 	return p, ok && p.Case == number
 }
+
+// EntriesInForce returns the register entries of some events that have not been withdrawn, each as the entry that would replace it.
+func EntriesInForce(events []Event) (rows []Registered) {
+	for _, e := range events {
+		var row Registered
+		switch {
+		case e.Type != RegisterEntered || json.Unmarshal(e.Data, &row) != nil:
+		case row.Withdrawn:
+			rows = slices.DeleteFunc(rows, func(earlier Registered) bool { return earlier.Replaces == row.Replaces })
+		case row.Replaces == 0:
+			row.Replaces, row.EnteredAt = e.Seq, e.At
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}

@@ -35,6 +35,8 @@ type registerEntryRow struct {
 	Heads      string // []record.RegisterColumn
 	Body       string // []storedCell: those that were filled or are private, the name first
 	ImportedBy string // the name of the user who imported the entry; empty if a case wrote it
+
+	withdrawn bool // saveEntries deletes it
 }
 
 // storedCell is a cell with its value, or a private one with the field of the case that has the value.
@@ -111,7 +113,7 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	}
 	row := registerEntryRow{CaseNumber: f.number, Seq: e.Seq, District: f.c.District, Unit: f.c.Unit, At: db.Micros(e.At)}
 	if p.Replaces != 0 {
-		row.Seq, row.At = p.Replaces, db.Micros(p.EnteredAt)
+		row.Seq, row.At, row.withdrawn = p.Replaces, db.Micros(p.EnteredAt), p.Withdrawn
 		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
 	}
 	err = row.fill(p.WithDefaults(), values)
@@ -162,7 +164,8 @@ func (e registerEntryRow) rowID() string {
 	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
-// saveEntries upserts register entries. It first moves them, in place, to their unit's present district and a merged unit's successor.
+// saveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's present district
+// and a merged unit's successor.
 func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
 	units, err := UnitsByCode(tx, codes)
@@ -175,7 +178,19 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 			e.RowID = e.rowID()
 		}
 	}
-	return db.Upsert(tx, entries, "case_number", "seq")
+	kept := slices.DeleteFunc(slices.Clone(entries), func(e registerEntryRow) bool { return e.withdrawn })
+	if err := db.Upsert(tx, kept, "case_number", "seq"); err != nil {
+		return err
+	}
+	for _, e := range entries {
+		if !e.withdrawn {
+			continue
+		}
+		if err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&registerEntryRow{}).Error; err != nil {
+			return fmt.Errorf("withdraw entry %d of %s: %w", e.Seq, e.CaseNumber, err)
+		}
+	}
+	return nil
 }
 
 // unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.

@@ -170,7 +170,9 @@ func withReviews(rework *procedure.Rework, reviews []string) *procedure.Rework {
 	if rework == nil {
 		return &procedure.Rework{Stages: reviews}
 	}
-	return &procedure.Rework{Stages: slices.Concat(rework.Stages, reviews), Notices: rework.Notices, Lines: rework.Lines}
+	wider := *rework
+	wider.Stages = slices.Concat(rework.Stages, reviews)
+	return &wider
 }
 
 // askToConfirm asks one post to confirm the pending correction p, and notes its answer in p.

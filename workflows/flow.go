@@ -118,7 +118,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 		f.standing, stands = f.TakeStanding(line.Name)
 		switch {
 		case !carried:
-		case stands && len(f.standing.Inner) == 0 && line.Each == nil:
+		case stands && len(f.standing.Inner)+len(f.standing.Signed) == 0 && line.Each == nil:
 			c.takeOverLine(f, f.standing.Result)
 			continue
 		case line.Ask == nil:
@@ -130,7 +130,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			if f.takeRestored() {
 				asked = c.resumeStage()
 			} else {
-				asked = c.runStageLine(line, values, f.last.round, again)
+				asked = c.runStageLine(line, values, f.last.round, slices.Concat(c.keepSignatures(f.standing), again))
 			}
 			f.round = nil
 			again = nil
@@ -168,7 +168,8 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 		if asked != nil {
 			c.applyAnswerEffects(line.Ask.Answer(asked.answer), asked, values)
 		}
-		f.Walk, f.last = next, answered
+		f.Move(f.list, next, result)
+		f.last = answered
 	}
 	return f.Walk
 }

@@ -29,6 +29,10 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	}
 	root := c.frames.active[0]
 	c.restateFrames(made)
+	for _, e := range c.flow.Entries(slices.DeleteFunc(slices.Clone(made.Entries), func(row procedure.Registered) bool { return !row.Withdrawn })) {
+		*c.entered = flow.WithoutEntry(*c.entered, e)
+		c.OnAbort(c.flow.Cleanup(*c.entered))
+	}
 	if made.Rework != nil {
 		c.rewindFrames(root, c.flow.NewRedo(made))
 	}
@@ -78,19 +82,26 @@ func (s answeredStep) restate(w flow.Walk, list []flow.Line) answeredStep {
 
 // rewindFrames ends the current line of the outermost lists within f that must go back.
 func (c flowCase) rewindFrames(f *frame, redo flow.Redo) {
-	if !redo.Concerns(f.Track, f.list) {
+	track := redo.TrackToRewind(f.Track, f.list)
+	if !redo.Concerns(track, f.list) {
 		for _, inner := range c.framesWithin(f) {
 			c.rewindFrames(inner, redo.Within(inner.Track))
 		}
 		return
 	}
-	f.rewound = c.flow.Rewind(f.Track, f.list, redo)
+	for _, o := range c.frames.active {
+		if o.round != nil {
+			o.Asking = &flow.Asking{Signed: o.round.answeredTasks()}
+		}
+	}
+	f.rewound = c.flow.Rewind(track, f.list, redo)
 	for _, k := range c.flow.Clocks {
 		if c.runningClock(k.Name) == nil {
 			f.rewound.Stopped = append(f.rewound.Stopped, k.Name)
 		}
 	}
 	for _, o := range c.frames.active {
+		o.Asking = nil
 		if o.round != nil && o.isRewinding() {
 			o.round.overtaken = whyReplaced
 		}
@@ -133,7 +144,33 @@ func (c flowCase) takeOverLine(f *frame, result flow.Result) {
 			c.applyClockAct(a, nil)
 		}
 	}
-	f.Walk, f.last = next, answeredStep{}
+	f.Move(f.list, next, result)
+	f.last = answeredStep{}
+}
+
+// keepSignatures returns the option that keeps the answers which a stage had when its list went back, or nil. A checkpoint has only
+// the tasks of open rounds, so after one their holders are asked again.
+func (c flowCase) keepSignatures(standing flow.Standing) []Option {
+	var kept []*task
+	for _, id := range standing.Signed {
+		if t := c.tasks[id]; t != nil {
+			kept = append(kept, t)
+		}
+	}
+	if len(kept) == 0 {
+		return nil
+	}
+	return []Option{func(a *askOptions) { a.keptAnswers = kept }}
+}
+
+// answeredTasks returns the ids of the round's tasks that have been answered.
+func (r *round) answeredTasks() (ids []string) {
+	for _, t := range r.tasks {
+		if t.state == taskDone {
+			ids = append(ids, t.id)
+		}
+	}
+	return ids
 }
 
 // lapseStanding drops the standing results that a new answer to the current line outdates, in its list and those around it.

@@ -30,7 +30,7 @@ func (c flowCase) position() (flow.Position, error) {
 // withRounds returns a copy of track t (the lines run so far) in which Asking describes each open round: clock, answers, signers.
 func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 	out := *t
-	out.Done = nil
+	out.Done, out.Looped = nil, nil
 	for _, d := range t.Done {
 		done := flow.Done{Line: d.Line}
 		for _, inner := range d.Inner {
@@ -95,6 +95,9 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	if m.Refusal != "" {
 		return procedure.Errorf(procedure.Conflict, "migrate.refused", "%s", procedure.FullStop(m.Refusal))
 	}
+	for _, f := range c.frames.active {
+		f.Standing = c.flow.KeepStanding(f.Standing, &next)
+	}
 	*c.flow, *c.matter, c.facts.Urgent = next, form.Facts, form.Facts.Urgent
 	*c.text = to.Text
 	c.def = next.Procedure()
@@ -117,6 +120,7 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 	if f == nil {
 		return
 	}
+	t.Standing, t.Stopped = f.Standing, f.Stopped
 	f.Track, f.list, f.form = t, list, c.formValues()
 	f.last = f.last.migrate(t.Walk, list)
 	switch r := f.round; {
@@ -128,7 +132,6 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 		c.renewRound(f, event)
 	}
 	t.Again = false
-	t.Standing = nil // the new version may not have these answers
 	lists := f.line().Lists()
 	for i, inner := range t.Done[len(t.Done)-1].Inner {
 		c.adoptTrack(inner, lists[min(i, len(lists)-1)], event)

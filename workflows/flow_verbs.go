@@ -3,7 +3,6 @@ package workflows
 import (
 	"cmp"
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 
@@ -60,8 +59,10 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 // enterRow writes a register row, and updates the cleanup that finalises the row when the case ends.
 func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
 	c.Enter(row)
-	others := slices.DeleteFunc(*c.entered, func(earlier flow.Entry) bool { return reflect.DeepEqual(earlier, e) })
-	*c.entered = append(others, e)
+	for f := c.frame; f != nil; f = f.outer {
+		c.flow.LapseEntries(f.Track, e.Register)
+	}
+	*c.entered = append(flow.WithoutEntry(*c.entered, e), e)
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 

@@ -102,14 +102,19 @@ func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequ
 
 var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")
 
-// requireReadable refuses values for fields that are hidden from the user, whatever they are, so that no guess is confirmed. It also
-// refuses values for private fields that have been erased: the store would drop them.
+// requireReadable refuses values for fields and rows that are hidden from the user, whatever they are, so that no guess is confirmed.
+// It also refuses values for private fields that have been erased: the store would drop them.
 func (p casePast) requireReadable(values json.RawMessage) error {
 	var given map[string]json.RawMessage
 	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
 	isGiven := func(field string) bool { return given[field] != nil }
+	isUnreadable := func(field string) bool {
+		own := p.ownSets(field)
+		isOther := func(s procedure.Set) bool { return !slices.Contains(own, s) }
+		return isGiven(field) && (len(own) == 0 || slices.ContainsFunc(procedure.SetsOf(given[field]), isOther))
+	}
 	switch {
-	case slices.ContainsFunc(p.hidden, isGiven):
+	case slices.ContainsFunc(p.hidden, isUnreadable):
 		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased

@@ -99,7 +99,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 		return impact{}, err
 	}
 	a.retractNotices()
-	a.Entries = a.affectedEntries()
+	a.Entries = append(a.affectedEntries(), a.Entries...)
 	a.Confirmers, err = a.findConfirmers(ctx, consequences)
 	return a.impact, err
 }
@@ -293,11 +293,15 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	if err != nil {
 		return nil, err
 	}
-	a.Letters, a.Lanes = s.Letters, s.Lanes
+	a.Letters, a.Lanes, a.Entries = s.Letters, s.Lanes, s.Withdrawn
+	a.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return s.Retracted }
 	if a.Case.State.Open() {
 		a.section = s.Section
 	}
 	for _, n := range s.Notices {
+		if a.isRetracted(n.Notice) {
+			continue
+		}
 		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: procedure.ListDifferences(n.Was, n.Is)}
 		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
 	}
@@ -322,6 +326,7 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 			rework.Stages = record.AppendOnce(rework.Stages, c.Rework.Stages...)
 			rework.Notices = record.AppendOnce(rework.Notices, c.Rework.Notices...)
 			rework.Lines = record.AppendOnce(rework.Lines, c.Rework.Lines...)
+			rework.Loops = record.AppendOnce(rework.Loops, c.Rework.Loops...)
 		}
 	}
 	if !needed || !a.Case.State.Open() {
@@ -348,17 +353,15 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	return nil
 }
 
-// affectedEntries returns the case's register entries that have a corrected field, ready to be written again.
+// affectedEntries returns the case's register entries that stand and have a corrected field, ready to be written again.
 func (a *assessment) affectedEntries() (rows []procedure.Registered) {
-	for _, e := range a.events[a.Since:] {
-		var row procedure.Registered
-		if e.Type != procedure.RegisterEntered || json.Unmarshal(e.Data, &row) != nil || row.Replaces != 0 {
+	for _, row := range procedure.EntriesInForce(a.events[a.Since:]) {
+		if slices.ContainsFunc(a.Entries, func(withdrawn procedure.Registered) bool { return withdrawn.Replaces == row.Replaces }) {
 			continue
 		}
 		fields := slices.Concat(procedure.Map(row.Columns, func(c procedure.Column) string { return c.Field }),
 			procedure.Map(row.Sources, func(s procedure.Source) string { return s.Table }), []string{row.KeyField})
 		if slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(a.Fields, field) }) {
-			row.Replaces, row.EnteredAt = e.Seq, e.At
 			rows = append(rows, row)
 		}
 	}

@@ -99,16 +99,16 @@ func (p casePast) correctionRecord(e, proposal procedure.Event) CorrectionRecord
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
 }
 
-// describeChanges returns the values in which two forms differ, without the hidden fields; never nil.
+// describeChanges returns the values in which two forms differ, without the hidden fields and rows; never nil.
 func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
 	if len(after) == 0 { // an answer without a form
 		return []procedure.ChangedValue{}
 	}
 	units := m.who.Units()
+	before, _ = m.withOwnRows(before, hidden) // stored forms are valid JSON
+	after, _ = m.withOwnRows(after, hidden)
 	changes := m.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
-	return slices.DeleteFunc(append([]procedure.ChangedValue{}, changes...), func(c procedure.ChangedValue) bool {
-		return slices.Contains(hidden, c.Field)
-	})
+	return append([]procedure.ChangedValue{}, changes...)
 }
 
 // correctableFields returns the fields that some entry could have brought, in the order of their entries, without the hidden ones.
@@ -120,7 +120,7 @@ func (p casePast) correctableFields() []CorrectableField {
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
 		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool { return slices.Contains(t.Fields, name) })
-		if len(entries) == 0 || isColumn || slices.Contains(p.hidden, name) {
+		if len(entries) == 0 || isColumn || slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0 {
 			continue
 		}
 		own := slices.IndexFunc(entries, func(e entry) bool {
@@ -203,7 +203,11 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: n.Title, Body: body.Layout()})
 	}
 	for _, row := range impact.Entries {
-		preview.Reissued = record.AppendOnce(preview.Reissued, "台账「"+row.Register+"」")
+		title := "台账「" + row.Register + "」"
+		if row.Withdrawn {
+			title += "（撤回一笔）"
+		}
+		preview.Reissued = record.AppendOnce(preview.Reissued, title)
 	}
 	for _, letter := range impact.Letters {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "《"+letter.Title+"》")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
+	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -45,4 +46,34 @@ func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawM
 		delete(form, field)
 	}
 	return json.Marshal(form)
+}
+
+// ownSets returns the units and periods for which the user's post has filled in a table; none for any other field. The user reads
+// and corrects these rows even if the table is hidden.
+func (m Loaded) ownSets(field string) (sets []procedure.Set) {
+	for _, t := range m.Tasks {
+		fills := slices.ContainsFunc(m.proc.Tables, func(table procedure.Table) bool { return table.Name == field && table.Stage == t.Stage })
+		if fills && t.State == record.TaskDone && m.holdsAssignedPost(t) && m.checkTaskRecusal(t) == nil {
+			sets = append(sets, t.Set)
+		}
+	}
+	return sets
+}
+
+// whollyHidden returns those of the hidden fields of which the user reads no row either.
+func (m Loaded) whollyHidden(hidden []string) []string {
+	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return len(m.ownSets(field)) > 0 })
+}
+
+// withOwnRows returns a form without the hidden fields, but with the user's own rows of the hidden tables.
+func (m Loaded) withOwnRows(form json.RawMessage, hidden []string) (json.RawMessage, error) {
+	return editMembers(form, func(field string, value json.RawMessage) (json.RawMessage, error) {
+		if !slices.Contains(hidden, field) {
+			return value, nil
+		}
+		if sets := m.ownSets(field); len(sets) > 0 {
+			return procedure.RowsOf(value, sets), nil
+		}
+		return nil, nil
+	})
 }

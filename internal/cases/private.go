@@ -154,7 +154,16 @@ func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidd
 		return v, err
 	}
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
-	return v.withoutFields(hidden)
+	filtered, err := v.withoutFields(hidden)
+	wholly := m.whollyHidden(hidden)
+	if err != nil || len(wholly) == len(hidden) {
+		return filtered, err
+	}
+	if filtered.Form, err = m.withOwnRows(v.Form, hidden); err != nil {
+		return filtered, err
+	}
+	filtered.Schema, err = schemaWithout(v.Schema, wholly)
+	return filtered, err
 }
 
 // withoutFields returns the view without the fields in its form, schema and versions, and without the hashes that cover them.

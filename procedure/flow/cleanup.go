@@ -39,3 +39,8 @@ func (d *Definition) Entries(rows []procedure.Registered) (entered []Entry) {
 	}
 	return entered
 }
+
+// WithoutEntry returns entered without the entries that equal e.
+func WithoutEntry(entered []Entry, e Entry) []Entry {
+	return slices.DeleteFunc(entered, func(earlier Entry) bool { return reflect.DeepEqual(earlier, e) })
+}

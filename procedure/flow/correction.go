@@ -53,6 +53,10 @@ type tracer struct {
 	waited  []string   // what the ended waits were for
 	rework  procedure.Rework
 	refusal *procedure.Error
+	papers  []paper // of the path so far
+
+	formerly bool // open stages count with their previous answers, and no wait is open
+	assumes  bool // a stage that has never been asked counts with its first answer
 }
 
 // traceCorrection implements procedure.Tracer.
@@ -82,8 +86,13 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if s.Notices, err = c.redraftNotices(ctx); err != nil {
 		return s, err
 	}
-	s.Letters, err = c.redraftLetters(ctx)
-	return s, err
+	if s.Letters, err = c.redraftLetters(ctx); err != nil {
+		return s, err
+	}
+	if s.Rework != nil && c.Closing == nil {
+		c.withdrawPapers(&s)
+	}
+	return s, nil
 }
 
 // storedForm is a stored form as values.

@@ -88,7 +88,21 @@ func countSharedEnds(a, b string) int {
 }
 
 // redraftLetters returns the letters in force that quote a corrected value, with the right values and today's date.
-func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLetter, err error) {
+func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLetter, _ error) {
+	for _, letter := range c.lettersInForce() {
+		was, is, err := c.readBoth(ctx, letter.First)
+		if err != nil {
+			return nil, err
+		}
+		if c.correctLetter(&letter, was, is) {
+			all = append(all, letter)
+		}
+	}
+	return all, nil
+}
+
+// lettersInForce returns the letters that are neither replaced nor withdrawn, each with its First set.
+func (c *tracer) lettersInForce() (all []procedure.IssuedLetter) {
 	var seen []string
 	for _, e := range slices.Backward(c.Was) {
 		var letter procedure.IssuedLetter
@@ -97,15 +111,11 @@ func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLett
 		}
 		seen = append(seen, letter.Line+" "+letter.Subject)
 		letter.First = cmp.Or(letter.First, e.Seq)
-		was, is, err := c.readBoth(ctx, letter.First)
-		if err != nil {
-			return nil, err
-		}
-		if c.correctLetter(&letter, was, is) {
+		if !letter.Withdraws {
 			all = slices.Insert(all, 0, letter)
 		}
 	}
-	return all, nil
+	return all
 }
 
 // correctLetter replaces the values of a letter that differ between two forms, and reports whether it quotes any.

@@ -28,21 +28,64 @@ type stretch struct {
 	out     string // the line of an enclosing list to which it leads
 }
 
-// traceList follows the path through a list, and returns s with the lines that it passes.
+// traceList follows the path through a list, and returns s with the lines that it passes. If a slip has just sent the list round a
+// loop, the path is the one that led into the loop.
 func (c *tracer) traceList(list []Line, known Values, s stretch) stretch {
+	former := c.copyTracer()
+	former.formerly, former.waits = true, nil
+	end, _ := c.walkList(list, known, s)
+	if !end.stopped || c.formerly || c.Closing != nil {
+		return end
+	}
+	loop, jump := former.walkList(list, known, s)
+	isWrongTurn := func(name string) bool {
+		return !slices.Contains(c.rework.Lines, name) && (c.Definition.Line(name).Go != "" || c.HasEntered(name))
+	}
+	if jump == "" || former.refusal != nil || !slices.ContainsFunc(former.rework.Lines, isWrongTurn) || !c.isUndoable(loop, end) {
+		return end
+	}
+	c.rework, c.papers = former.rework, former.papers
+	c.rework.Loops = append(c.rework.Loops, jump)
+	return loop
+}
+
+// copyTracer returns a tracer with the state of c, whose findings do not change c.
+func (c *tracer) copyTracer() *tracer {
+	other := *c
+	other.papers = slices.Clip(c.papers)
+	other.rework = procedure.Rework{Stages: slices.Clip(c.rework.Stages), Lines: slices.Clip(c.rework.Lines), Loops: slices.Clip(c.rework.Loops)}
+	return &other
+}
+
+// walkList traces the lines of a list until it ends, the case stands at one, or one jumps back. It returns the name of that last
+// line too, unless it has returned the matter (退回).
+func (c *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jump string) {
 	w := Walk{Known: known}
 	for seen := map[int]bool{}; !w.IsOver(list) && !s.stopped; {
-		if seen[w.At] {
-			s.stopped = true
-			break
-		}
+		l := list[w.At]
 		seen[w.At] = true
 		var r Result
-		s, r = c.traceLine(list[w.At], w.Known, s)
+		s, r = c.traceLine(l, w.Known, s)
 		w, _ = w.Next(list, r)
+		if !s.stopped && !w.IsOver(list) && seen[w.At] {
+			s.stopped, jump = true, textIf(r.Answer != procedure.Return, l.Name)
+		}
 	}
 	s.out = w.Out
-	return s
+	return s, jump
+}
+
+// isUndoable reports whether the case can return into a loop: the latest answer was given before the jump, and has not rewritten
+// the application.
+func (c *tracer) isUndoable(loop, present stretch) bool {
+	for _, exit := range slices.Backward(c.Exits) {
+		if slices.Contains(loop.stages, exit.Stage) {
+			stage := c.Definition.Stage(exit.Stage)
+			rewrites := stage.Corrects || len(stage.RevisedFields()) > 0
+			return !rewrites && (!slices.Contains(present.stages, exit.Stage) || c.IsUnfinished(exit.Stage))
+		}
+	}
+	return false
 }
 
 // valuesBefore returns the values with which a line begins, with the slip and without it.
@@ -61,6 +104,9 @@ func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	carried := was.Hold(l.When)
 	if carried != is.Hold(l.When) {
 		c.noteChange(&s, &c.rework.Lines, l)
+	}
+	if carried && (l.Show != nil || l.Issue != nil || l.Enter != nil) {
+		c.papers = append(c.papers, paper{l, known})
 	}
 	var r Result
 	switch {
@@ -183,13 +229,17 @@ func (c *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 func (c *tracer) findLastAnswer(stage string, set procedure.Set) Result {
 	var last procedure.OpenedTask
 	for _, t := range c.Tasks {
-		if t.Stage == stage && t.Set == set && t.Added == "" {
+		isAnswered := func(a procedure.TaskAnswer) bool { return a.Task == t.Task }
+		if t.Stage == stage && t.Set == set && t.Added == "" && (last.Task == "" || !c.formerly || slices.ContainsFunc(c.Answers, isAnswered)) {
 			last = t
 		}
 	}
+	if c.assumes && last.Task == "" {
+		return Result{Answer: c.Definition.Stage(stage).Answers[0].Answer}
+	}
 	if set == (procedure.Set{}) {
 		for _, exit := range slices.Backward(c.Exits) {
-			if exit.Stage == stage && !c.IsUnfinished(stage) {
+			if exit.Stage == stage && (c.formerly || !c.IsUnfinished(stage)) {
 				return c.resultOf(exit)
 			}
 		}

@@ -222,7 +222,12 @@ func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cl
 		for _, d := range versions {
 			found := d.Entries(rows[i : i+1])
 			if len(found) > 0 && !slices.ContainsFunc(found[0].Fields, func(name string) bool { return versions[0].Field(name) == nil }) {
-				entered = append(entered, found[0])
+				switch {
+				case rows[i].Withdrawn:
+					entered = WithoutEntry(entered, found[0])
+				case rows[i].Replaces == 0:
+					entered = append(entered, found[0])
+				}
 				break
 			}
 		}

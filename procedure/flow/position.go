@@ -42,6 +42,8 @@ type Track struct {
 	// After a correction has sent it back: the results that lie ahead, and the clocks that were not running then.
 	Standing []Standing `json:"standing,omitempty"`
 	Stopped  []string   `json:"stopped,omitempty"`
+	// Looped is the track as it was when a line jumped back, until the next answer. Its walk ends at that line.
+	Looped *Track `json:"looped,omitempty"`
 
 	Asking *Asking `json:"asking,omitempty"` // the open round, if the current line is a stage
 	Again  bool    `json:"again,omitempty"`  // after a migration: the current stage is asked again
@@ -58,6 +60,7 @@ type Asking struct {
 	Clock   string             `json:"clock,omitempty"`
 	Given   []procedure.Answer `json:"given,omitempty"`
 	Signers bool               `json:"signers,omitempty"` // an added signer or a helper has still to answer
+	Signed  []string           `json:"signed,omitempty"`  // when a correction ends the round: the tasks that have been answered
 }
 
 // Reach records that the walk has reached a line: it removes the line from t.Done, and appends it again if carried (not skipped) is set.
@@ -66,6 +69,15 @@ func (t *Track) Reach(line string, carried bool) {
 	if carried {
 		t.Done = append(t.Done, Done{Line: line})
 	}
+}
+
+// Move replaces the walk through list by next, to which its current line has led with r. It keeps what undoes a jump back.
+func (t *Track) Move(list []Line, next Walk, r Result) {
+	if !next.IsOver(list) && len(next.Path) <= len(t.Walk.Path) && r.Answer != procedure.Return {
+		left := Walk{At: t.Walk.At, Out: list[next.At].Name, Aside: t.Walk.Aside, Known: next.Known, Path: t.Walk.Path}
+		t.Looped = &Track{ID: t.ID, Walk: left, Own: t.Own, Done: slices.Clone(t.Done)}
+	}
+	t.Walk = next
 }
 
 func (t *Track) findDone(line string) *Done {

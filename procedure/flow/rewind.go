@@ -14,17 +14,20 @@ type Standing struct {
 	Line   string   `json:"line"`
 	Result Result   `json:"result,omitzero"`
 	Inner  []*Track `json:"inner,omitempty"` // of a line with lanes: the track with which each begins
+	// Signed are the answered tasks of a stage that was still open. It has no result, and its other holders are asked again.
+	Signed []string `json:"signed,omitempty"`
 }
 
 // Redo is what a correction wants done again.
 type Redo struct {
 	Lines []string
 	Units []string // the only units of an `each` that it concerns; none: all
+	Loops []string // see procedure.Rework
 }
 
 // NewRedo returns what the correction made wants done again. It must have a Rework.
 func (d *Definition) NewRedo(made procedure.Correction) Redo {
-	redo := Redo{Lines: slices.Concat(made.Rework.Stages, made.Rework.Notices, made.Rework.Lines)}
+	redo := Redo{Lines: slices.Concat(made.Rework.Stages, made.Rework.Notices, made.Rework.Lines), Loops: made.Rework.Loops}
 	if !slices.ContainsFunc(made.Fields, func(name string) bool { return d.Field(name) != nil }) {
 		redo.Units = made.Units
 	}
@@ -37,6 +40,14 @@ func (r Redo) Within(lane *Track) Redo {
 		return Redo{}
 	}
 	return r
+}
+
+// TrackToRewind returns the track on which r is done: t, or t as it was before a jump back that r undoes.
+func (r Redo) TrackToRewind(t *Track, list []Line) *Track {
+	if t.Looped != nil && slices.Contains(r.Loops, list[t.Looped.Walk.At].Name) {
+		return t.Looped
+	}
+	return t
 }
 
 // Concerns reports whether the walk t through list must go back: a line that it has passed or stands at is done again. Lanes that
@@ -98,7 +109,11 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 			for n, lane := range t.findDone(l.Name).Inner {
 				step.Inner = append(step.Inner, d.collectStanding(lane, lists[min(n, len(lists)-1)], 0, redo.Within(lane)))
 			}
-		case !hasEnded || l.Go != "" || slices.Contains(redo.Lines, l.Name):
+		case l.Go != "" || slices.Contains(redo.Lines, l.Name):
+			continue
+		case !hasEnded && t.Asking != nil && len(t.Asking.Signed) > 0:
+			step.Signed = t.Asking.Signed
+		case !hasEnded:
 			continue
 		case l.Every != nil && reached[i+1] == at:
 			step.Result.Go = t.Walk.Out
@@ -193,11 +208,26 @@ func (s Standing) OfLane(i int, own Values) []Standing {
 
 // LapseStanding drops the standing results that a new answer to the stage l outdates: those of the lines that read it, or all if the
 // answer has come with a form (filled), which drops the fields of later stages.
+// No loop before the answer can be undone any more.
 func (d *Definition) LapseStanding(t *Track, l Line, filled bool) {
+	t.Looped = nil
 	if filled {
 		t.Standing = nil
 	}
 	d.lapseReaders(t, l.namesWritten())
+}
+
+// LapseEntries drops the standing entries in a register, so that they are written again after a new one and keep the last word.
+func (d *Definition) LapseEntries(t *Track, register string) {
+	t.Standing = slices.DeleteFunc(slices.Clone(t.Standing), func(s Standing) bool {
+		later := d.Line(s.Line)
+		return later != nil && later.Enter != nil && later.Enter.Register == register
+	})
+}
+
+// KeepStanding returns the standing results of the lines that the version next has unchanged.
+func (d *Definition) KeepStanding(standing []Standing, next *Definition) []Standing {
+	return slices.DeleteFunc(slices.Clone(standing), func(s Standing) bool { return !equalJSON(d.Line(s.Line), next.Line(s.Line)) })
 }
 
 // lapseReaders drops the standing results of the lines that read one of the names.
@@ -255,6 +285,9 @@ type Restatement struct {
 // Restate gives the walk t through list and its lanes the corrected values, so that Advance does not take them for a change. totals
 // are those of the enclosing lists.
 func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values) {
+	if t.Looped != nil {
+		d.Restate(t.Looped, list, r, totals)
+	}
 	for _, at := range append(t.passedIndexes(), t.Walk.At) {
 		if at >= len(list) || t.findDone(list[at].Name) == nil {
 			continue

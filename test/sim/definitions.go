@@ -125,9 +125,17 @@ func fileTemplate(w *World) {
 	if len(w.library().kinds) == 0 {
 		w.publishTemplate(Pick(w, templateNames(false)))
 	}
-	for range 2 {
+	for range w.casesAtOnce(2) {
 		w.fileDefinition(w.library().kinds[0])
 	}
+}
+
+// casesAtOnce returns how many cases a round files: the usual number, but one in a run whose every slip replays them all.
+func (w *World) casesAtOnce(usual int) int {
+	if w.tape != nil {
+		return 1
+	}
+	return usual
 }
 
 // fileDefinition files a case, sometimes after an attempt with a mistake in it.

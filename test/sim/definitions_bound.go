@@ -36,7 +36,7 @@ func boundTemplatesModel() Model {
 		if len(w.library().kinds) == 0 {
 			w.publishBound(Pick(w, names))
 		}
-		for range 3 { // at once, because some take years
+		for range w.casesAtOnce(3) { // at once, because some take years
 			w.fileDefinition(w.library().kinds[0])
 			w.Observe()
 		}

@@ -53,9 +53,8 @@ func NewReport(models []Model) *Report {
 func listProcedures() []procedure.Procedure {
 	all := catalog.All()
 	for _, name := range flow.Templates() {
-		p := flow.Template(name).Procedure()
-		p.Kind = templateKind(name)
-		all = append(all, p)
+		p, _ := flow.Publish(encode(flow.Template(name)), DistrictCode, templateKind(name), 1) // this program reads its own templates
+		all = append(all, p.Procedure)
 	}
 	return all
 }

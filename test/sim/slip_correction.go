@@ -39,7 +39,7 @@ func (s *slipRun) correctSlip() bool {
 	for _, field := range s.fields {
 		values[field] = s.trueValue(clean, field)
 	}
-	path, body := "/cases/"+s.number+"/corrections", Object{"values": values, "reason": "录入时写错了。"}
+	path, body := "/cases/"+s.number+"/corrections", Object{"values": s.withOwnRows(values), "reason": "录入时写错了。"}
 	hashes := s.readHashes()
 	s.checkOthersRefused(path, body)
 	made := &madeCorrection{closed: !before.State.Open()}
@@ -67,6 +67,18 @@ func (s *slipRun) trueValue(clean Object, field string) any {
 		return rows[:min(len(rows), len(current))]
 	}
 	return clean[field]
+}
+
+// withOwnRows returns values with only the entry's row of each table that has one for each unit or period.
+func (s *slipRun) withOwnRows(values Object) Object {
+	own := Object{}
+	for field, value := range values {
+		own[field] = value
+		if strings.HasPrefix(field, procedure.TablePrefix) {
+			own[field] = procedure.RowsOf(encode(value), []procedure.Set{s.entry.task.Set})
+		}
+	}
+	return own
 }
 
 func (s *slipRun) readHashes() []string {

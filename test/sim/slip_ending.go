@@ -151,6 +151,8 @@ var (
 	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
 	// listVersion matches the number of a list's version. A correction publishes one more.
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
+	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was asked by mistake.
+	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
 	// roundOfStage and daysAndTimes match what changes when a case goes back.
 	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
 	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
@@ -160,6 +162,8 @@ var (
 type comparison struct {
 	w         *World
 	daysAside bool
+	// periodsAside is set if the slip is a day. The periods that have run by it are on record as they were.
+	periodsAside bool
 }
 
 func (c comparison) mask(text string) string {
@@ -217,9 +221,13 @@ func (c comparison) compareContents(want, got caseEnding) {
 	}
 	c.compareNotices(want, got)
 	for _, kind := range slices.Sorted(maps.Keys(want.documents)) {
-		missing := c.findUncorrected(c.findMissing(want.documents[kind], got.documents[kind]), correctionsOf(got, ""))
+		lines := want.documents[kind]
+		if i := slices.Index(lines, "期限｜起算｜到期｜状态｜依据｜"); i >= 0 && c.periodsAside {
+			lines = lines[:i]
+		}
+		missing := c.findUncorrected(c.findMissing(lines, got.documents[kind]), correctionsOf(got, ""))
 		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
-			missing = slices.DeleteFunc(missing, daysAndTimes.MatchString)
+			missing = slices.DeleteFunc(slices.DeleteFunc(missing, daysAndTimes.MatchString), tallyOfStage.MatchString)
 		}
 		if got.ResultNote != "" { // the result stands, and says that it may quote a wrong value
 			missing = slices.DeleteFunc(missing, func(line string) bool { return c.quotes(line, want.Result) })

@@ -76,7 +76,9 @@ func listWritable(p procedure.Procedure) []string {
 		fields = append(fields, s.Writes...)
 	}
 	slices.Sort(fields)
-	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool { return slices.Contains(p.Computed, field) })
+	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool {
+		return slices.Contains(p.Computed, field) || strings.HasPrefix(field, procedure.TablePrefix) // a table is typed as its columns
+	})
 }
 
 func (r *SlipReport) countOf(key fieldKey) *fieldCount {

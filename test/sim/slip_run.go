@@ -48,7 +48,7 @@ func (s *slipRun) play() {
 		return
 	}
 	want, got := s.clean.ending, s.readEnding(s.states)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0}
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: s.value.schema.Format == "date"}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)

@@ -23,6 +23,7 @@ var quickSlips = []struct {
 	slips int
 }{
 	{"party", 2, 8},
+	{"refusal", 675629522682, 5},
 }
 
 func TestASlipIsCaughtFinalOrCorrected(t *testing.T) {

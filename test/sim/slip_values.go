@@ -58,7 +58,9 @@ func isRowNumber(step string) bool {
 
 // listWritten returns the values within v that it does not have from before.
 func listWritten(v typedValue, before any) (values []typedValue) {
-	if _, isFlag := v.value.(bool); isSameValue(v.value, before) && (!isFlag || before != nil) {
+	_, isFlag := v.value.(bool)
+	_, isObject := v.value.(Object) // it may have flags, and one that is not set is a value too
+	if isSameValue(v.value, before) && (!isFlag && !isObject || before != nil) {
 		return nil
 	}
 	inner := func(step string, schema valueSchema, value, before any) {

@@ -109,7 +109,8 @@ type slip struct {
 	entry entry
 }
 
-// findSlips returns the entry of each value that the form wanted corrects. It refuses a value that nobody has typed.
+// findSlips returns the entry of each value that the form wanted corrects. It refuses a value that nobody has typed, with the
+// remedy of its point of no return if it has one.
 func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
 	edits := procedure.NewPatch(p.form, wanted).Edits()
 	if len(edits) == 0 {
@@ -123,7 +124,9 @@ func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
 		}
 		i := slices.IndexFunc(p.entries[first:], func(e entry) bool { return p.isEnteredAt(e, edit.Field()) })
 		if i < 0 {
-			return nil, p.errNotEntered(edit.Field())
+			progress := p.progress
+			progress.Corrected = wanted
+			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress), p.errNotEntered(edit.Field()))
 		}
 		slips = append(slips, slip{edit.Field(), p.entries[first+i]})
 	}

@@ -107,8 +107,14 @@ func peopleFinals() []procedure.Final {
 				Fields: []string{"withdrawn", "deceased"}, Once: changes(func(f Form) any { return [][]string{f.Withdrawn, f.Died} }),
 			},
 			Why: "退出或者去世已经公告，候选人随之变动", Basis: PlatformBasis("撤销登记须同时恢复候选人和选票"),
-			Instead: "请在「" + StandDown.Title + "」「" + EarlyLeave.Title + "」或者「" + LateLeave.Title +
+			Instead: "请在「" + Renomination.Title + "」「" + StandDown.Title + "」「" + EarlyLeave.Title + "」或者「" + LateLeave.Title +
 				"」的“登记错了，撤销”里选他，再登记正确的人；那里不能撤销而影响了结果的，请发起「选举结果申诉」",
+		},
+		{
+			Trigger: procedure.Trigger{Fields: []string{"runners", "reinstated"}},
+			Why:     "谁不再参选、谁恢复为候选人已经公告", Basis: PlatformBasis("撤销登记须同时恢复候选人和选票"),
+			Instead: "请办理「" + Renomination.Title + "」「" + StandDown.Title + "」或者「" + EarlyLeave.Title +
+				"」：误登记的在“登记错了，撤销”里选他，漏掉的登记为退出；已经投票而影响了结果的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"barred"}, Once: func(p procedure.Progress) bool {

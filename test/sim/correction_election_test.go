@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 )
@@ -136,6 +137,34 @@ func TestAMisspeltWinnerIsCertifiedAndSitsUnderTheRightName(t *testing.T) {
 		e.do(e.street, "review", "agree", nil)
 		require.NotContains(t, e.paper("certificates", "", "主佳："), "主甲")
 		require.Equal(t, []bool{true, false}, []bool{e.sits("主佳"), e.sits("主甲")})
+	})
+}
+
+func TestANameCorrectedAfterTheClosingKeepsItsSeatAndProfile(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilClosed()
+		people := renamed("主甲", "主佳")
+		people[0]["party"] = "secretary"
+
+		e.corrects(e.organiser, Object{"people": people})
+
+		var all electionapi.Committees
+		e.street.Get("/committees").Into(&all)
+		require.Equal(t, 1, all.Total.Both, "the chair is the secretary")
+		require.Contains(t, e.seated(), "主佳")
+	})
+}
+
+func TestADeclineByMistakeIsRefusedWithItsRemedy(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilOneSeatIsOpen()
+		e.submit("arrange", Object{"next": "2026-11-24", "runners": []Object{{"name": "委丙", "declines": true}}})
+
+		e.isFinal(e.organiser, Object{"withdrawn": []string{}}, "登记错了，撤销")
+		e.isFinal(e.organiser, Object{"runners": []Object{{"name": "委丙"}}}, "登记错了，撤销")
+
+		e.submit("renomination", Object{"reinstated": []string{"委丙"}})
+		require.Empty(t, e.Form()["withdrawn"])
 	})
 }
 

@@ -125,6 +125,25 @@ func (c *Activities) readLastCorrection(ctx context.Context, number string) (bef
 	return nil, nil, fmt.Errorf("%s has no correction", number)
 }
 
+// RespellAfterClosing gives ballots the names that were corrected after their case had closed, in place. No workflow runs then that
+// could call CorrectBallots.
+func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
+	closed := false
+	for _, e := range events {
+		closed = closed || e.Type == procedure.CaseClosed
+		if !closed || e.Type != procedure.CaseCorrected {
+			continue
+		}
+		patch := procedure.NewPatch(procedure.FormBefore(events, e.Seq), e.Fields)
+		for i := range ballots {
+			if err := ballots[i].respell(patch); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // respell gives the ballot and its result the candidates' names as a correction spells them. Its sheets stay as they were entered.
 func (b *Ballot) respell(patch procedure.Patch) error {
 	names := patch.Respellings()

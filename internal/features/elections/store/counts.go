@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -57,10 +58,25 @@ func ballotNotFound(number string, n int) error {
 	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
 }
 
-// ElectionBallots returns the ballots of a case that stand, in order.
+// ElectionBallots returns the ballots of a case that stand, in order, with the names as they have been corrected.
 func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ballot, error) {
 	all, err := r.AllBallots(ctx, number)
-	return count.Standing(all), err
+	if err != nil || len(all) == 0 {
+		return all, err
+	}
+	all = count.Standing(all)
+	kase, err := r.core.Case(ctx, record.Scope{{Everything: true}}, number)
+	if procedure.AsError(err) != nil { // a case without a record has no corrections
+		return all, nil
+	}
+	if err != nil || kase.State.Open() {
+		return all, err
+	}
+	events, err := r.core.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	return all, count.RespellAfterClosing(all, events)
 }
 
 // AllBallots returns the ballots of a case in order, with those that a recount holds back or has set aside.

@@ -82,6 +82,9 @@ func driveDeparture(c *Case) Driver {
 		}
 		t.Form["body"], t.Form["held"], t.Form["eligible"], t.Form["present"] = body, w.Today(), eligible, present
 		t.Form["yes"] = Pick(w, []int{present, present, present/2 + min(present, 1), present / 2})
+		if w.isThorough() && !t.Doubtful {
+			t.Form["roll_note"] = "已对照户籍资料核实。"
+		}
 		t.Done = func(r *Response) {
 			if roll := m.rolls[meetingModes[body]]; r.OK() && t.Answer == procedure.Submit && eligible < roll {
 				c.Failf("departure.electorate", "the meeting is measured against %d people, and the last roll has %d", eligible, roll)

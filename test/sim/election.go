@@ -63,9 +63,17 @@ type electionRun struct {
 	incomplete bool                // only the first nominee is registered
 	late       bool                // a step was refused because its day has passed
 	badDays    int                 // new election days that were refused in a row
+
+	noticesBefore int // the last answer to a task that stays open after its publication
 }
 
+// driveElection plays an election, but ends a repeated one at once: scripts play those.
 func driveElection(c *Case) Driver {
+	if c.Form()["repeats"] != nil {
+		return Driver{Step: func() {
+			c.Act(c.W.Operator, Object{"action": procedure.ActTerminate, "opinion": "另行组织。"}).Must()
+		}}
+	}
 	e := &electionRun{Case: c, nominees: map[string]*elector{}, onDuty: map[string]bool{}, leaveTried: map[string]bool{}}
 	e.community = electionCommunityOf(c.W, e.form().Community)
 	e.poll = newPaperPoll(c, e.community)
@@ -74,6 +82,11 @@ func driveElection(c *Case) Driver {
 	e.scenario.draw(c.W, 30, "review/object", "move_day")
 	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
 	e.scenario.draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave", "late_leave, abandoned")
+	e.scenario.drawThorough(c, "crowded", "withdrawal", "reinstatement", "unfit", "review/object", "declines", "late_leave", "place again",
+		"proxies again", "reopened sheets")
+	if c.W.tape != nil {
+		delete(e.scenario, "bar/abandon") // the property needs the fields of a further ballot
+	}
 	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check,
 		Reviews: map[string]string{"vetting": "nomination", "revetting": "renomination", "review": "count"}}
 }
@@ -99,6 +112,9 @@ func (e *electionRun) street() *Actor {
 func (e *electionRun) step() {
 	e.poll.stepBoxes()
 	e.openLeave()
+	if e.W.model.Corrects && e.At("review") && e.scenario.take("reopened sheets") {
+		e.poll.reopenSheets()
+	}
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
 		e.objectToRoll()
 	}
@@ -127,6 +143,9 @@ func (e *electionRun) answer(t *Turn) {
 	e.scenario.steer(t)
 	if fill != nil {
 		fill(t)
+	}
+	if w.isThorough() {
+		e.fillOptional(t)
 	}
 	if e.poll.decideBoxes(t) || t.Skip {
 		return

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -82,7 +83,14 @@ func (p *paperPoll) stepBoxes() {
 			}
 			p.opened = ""
 		}
-		return
+		if w.tape == nil { // the property needs the fields of all decisions before the count
+			return
+		}
+		w.Observe()
+		if i := slices.IndexFunc(p.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stageRuling }); i >= 0 {
+			p.tryAnswer(p.OpenTasks()[i])
+			w.Observe()
+		}
 	}
 }
 
@@ -168,6 +176,14 @@ func (p *paperPoll) fillDecision(t *Turn) {
 	if stage == stageRuling {
 		t.Form["outcome"] = measure
 	}
+	if w.isThorough() {
+		maps.Copy(t.Form, optionalDecisionFields[measure])
+	}
+}
+
+// optionalDecisionFields are what a thorough run adds to a decision, by its measure.
+var optionalDecisionFields = map[string]Object{
+	stageSuspend: {"every_box": false}, stageRepoll: {"poll_open": true}, stageVoidBox: {"box_voters": 3},
 }
 
 // orGiveUp closes an amendment whose answer is refused.

@@ -15,6 +15,7 @@ type electionNominee struct {
 	By       string `json:"by"`
 	Signed   int    `json:"signed,omitempty"`
 	Relative string `json:"relative,omitempty"`
+	electionParticulars
 }
 
 // candidateMargin is how many more candidates than seats may stand (四川 art. 20).
@@ -79,6 +80,9 @@ func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee 
 	if w.Chance(30) {
 		row.By, row.Signed = "voters", w.Between(10, 25)
 	}
+	if w.isThorough() {
+		row.electionParticulars = drawParticulars(w)
+	}
 	return row
 }
 
@@ -138,6 +142,9 @@ func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
 		n := seats + w.Between(1, candidateMargin(office))
 		if w.Chance(8) || e.scenario.take("crowded") {
 			n = seats + candidateMargin(office) + 1
+			if w.isThorough() { // one may fail the vetting
+				n++
+			}
 		}
 		for range n {
 			people = append(people, e.newNominee(office, false))
@@ -188,6 +195,9 @@ func (e *electionRun) shortlist(t *Turn) {
 // standDown lets a candidate withdraw. Somebody who lost the pre-selection steps in where there is one.
 func (e *electionRun) standDown(t *Turn) {
 	w, f := e.W, e.form()
+	if e.reinstate(t) {
+		return
+	}
 	if t.Skip = len(f.standing()) == 0 || t.Skip && !e.scenario.take("withdrawal"); t.Skip {
 		return
 	}

@@ -66,6 +66,7 @@ type paperPoll struct {
 	boxes     map[int][]pollSheet          // what is in the boxes, by ballot and station
 	entered   map[int]map[string]pollSheet // what two people have agreed on
 	begun     map[int]bool                 // ballots of which a sheet has been typed
+	allVoted  map[int]bool                 // ballots whose polls have closed early
 	writtenIn map[string]bool
 	log       boxLog
 	opened    string // the amendment that is being answered as soon as it is opened
@@ -78,12 +79,13 @@ type paperPoll struct {
 func newPaperPoll(c *Case, community *electionCommunity) *paperPoll {
 	rare := drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object", "write-in",
 		stageAddStation, stageSuspend, stageVoidBox, stageRepoll, stageRevokeBox)
+	rare.drawThorough(c, stageAddStation, stageSuspend, stageVoidBox, stageRepoll, "early close")
 	if rare[stageRevokeBox] { // it needs a decision to revoke
 		rare[stageRepoll] = true
 	}
 	return &paperPoll{Case: c, community: community, scenario: rare, log: boxLog{inForce: map[int]map[string][]string{}},
 		apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
-		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, writtenIn: map[string]bool{}}
+		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, allVoted: map[int]bool{}, writtenIn: map[string]bool{}}
 }
 
 func (p *paperPoll) ballots() []pollBallot {
@@ -206,6 +208,8 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	w := p.W
 	came := b.Voters * w.Between(75, 100) / 100
 	switch {
+	case p.allVoted[b.N]:
+		came = b.Voters
 	case p.scenario.take("thin turnout"):
 		came = b.Voters * w.Between(30, 50) / 100
 	case w.Upset(p.apathy + 15*min(b.N-1, 2)): // fewer come each time

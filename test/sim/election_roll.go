@@ -111,7 +111,7 @@ func (e *electionRun) named(row Object, nameField, numberField string, p *electo
 }
 
 func (e *electionRun) place(t *Turn) {
-	if t.Skip = t.Task.Subject != ""; t.Skip { // it is published, and open for changes
+	if t.Skip = t.Task.Subject != "" && !e.isPublishedAgain(t); t.Skip { // it is published, and open for changes
 		return
 	}
 	w, f := e.W, e.form()
@@ -129,6 +129,7 @@ func (e *electionRun) place(t *Turn) {
 	}
 	t.Form["staff"] = staff
 	t.Done = func(r *Response) {
+		e.checkPublishedAgain(t, r)
 		if i := slices.IndexFunc(people, e.stands); r.OK() && i >= 0 {
 			e.Failf("election.staff.candidate", "the candidate %s works at the poll", people[i].name)
 		}
@@ -139,10 +140,11 @@ func (e *electionRun) place(t *Turn) {
 func (e *electionRun) proxies(t *Turn) {
 	const maxProxies = 3
 	w := e.W
-	if t.Task.Subject != "" || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
+	if t.Task.Subject != "" && !e.isPublishedAgain(t) || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
 		t.Skip = true
 		return
 	}
+	t.Skip = t.Skip && t.Task.Subject == ""
 	people := e.others(e.voters(), 1+Pick(w, []int{0, 0, 1, 2, 3, 3}))
 	agent, away := people[0], people[1:]
 	switch {
@@ -162,6 +164,7 @@ func (e *electionRun) proxies(t *Turn) {
 	}
 	t.Form["proxies"] = rows
 	t.Done = func(r *Response) {
+		e.checkPublishedAgain(t, r)
 		if r.OK() && (len(away) > maxProxies || len(away) > 0 && e.stands(agent)) {
 			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
 		}

@@ -56,7 +56,7 @@ func (e *electionRun) toppedUp(f electionForm) (people []electionNominee) {
 
 // preselect enters the votes of a pre-selection, or only its outcome as released clients do.
 func (e *electionRun) preselect(t *Turn) {
-	if e.W.Chance(30) {
+	if e.W.Chance(30) && e.W.tape == nil {
 		e.shortlist(t)
 		return
 	}
@@ -78,8 +78,13 @@ func (e *electionRun) preselect(t *Turn) {
 
 // decline lets somebody who could stand in the second ballot say no.
 func (e *electionRun) decline(t *Turn) {
-	if rows := e.proposedRows(t, "runners"); len(rows) > 0 && (e.scenario.take("declines") || e.W.Upset(15)) {
-		rows[0]["declines"], t.Form["runners"] = true, rows
+	rows := e.proposedRows(t, "runners")
+	if len(rows) == 0 {
+		return
+	}
+	declines := e.scenario.take("declines") || e.W.Upset(15)
+	if declines || e.W.isThorough() {
+		rows[0]["declines"], t.Form["runners"] = declines, rows
 	}
 }
 
@@ -110,7 +115,7 @@ func (e *electionRun) leave(t *Turn) {
 	e.leaveTried[t.Task.ID], e.leaveTried[t.Task.Stage] = true, true
 	e.furtherNominationFollows(t.Task.Stage)
 	name := Pick(e.W, f.standing()).Name
-	if e.W.Chance(50) {
+	if e.W.Chance(50) && e.W.tape == nil { // the property gets its withdrawals earlier
 		t.Form["withdrawn"] = append(f.Withdrawn, name)
 	} else {
 		t.Form["deceased"] = append(f.Deceased, name)

@@ -31,7 +31,7 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 	if b.Closes.Before(b.Day.Start().Add(17 * time.Hour)) { // the earliest close that the models publish
 		p.Failf("count.closes", "the polls of %s close at %s", b.Day, b.Closes.In(calendar.Zone))
 	}
-	if !w.Now().Before(b.Closes) {
+	if !w.Now().Before(b.Closes) || p.allVoted[b.N] || p.boxes[b.N] == nil && p.scenario.take("early close") && p.closeEarly(b) {
 		return
 	}
 	if by := p.streetClerk(); by != nil {

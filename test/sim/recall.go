@@ -75,6 +75,7 @@ func driveRecall(c *Case) Driver {
 		r.accused = append(r.accused, p.Name)
 	}
 	r.poll = newPaperPoll(c, r.community)
+	r.poll.scenario.drawThorough(c, "stuffed box")
 	r.poll.recused = func(a *Actor) bool { return r.community.isOneOf(c.W, a.User, r.accused) }
 	return Driver{Reviews: map[string]string{"check": ""}, Step: r.poll.stepBoxes, Answer: r.answer, Check: r.check}
 }
@@ -94,6 +95,9 @@ func (r *recallRun) answer(t *Turn) {
 		}
 	case "defence":
 		t.Form["defence"] = Pick(w, []string{"", "账目已经补公开。"})
+		if w.isThorough() {
+			t.Form["verified"], t.Form["roll_note"] = m.electorate(m.mode), "已对照户籍资料核实。"
+		}
 	case "call":
 		day, voters := w.Today().AddDays(w.Between(10, 20)), m.electorate(m.mode)
 		if last := r.form().Received.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 10 {

@@ -11,7 +11,7 @@ import (
 
 const complainant = "申诉人某"
 
-// rulingModel drives complaints, annulments and postponements after an election. It opens no repeated election: scripts play those.
+// rulingModel drives complaints, annulments and postponements after an election. Only a thorough run opens repeated elections.
 func rulingModel() Model {
 	return Model{Name: "ruling", Kinds: []procedure.Kind{"election-complaint", "election-void", "election-postponement"}, Weight: 1, Rounds: 1,
 		File: fileRulings, Drive: driveRuling}
@@ -25,8 +25,11 @@ func fileRulings(w *World) {
 	w.streetOffice(community).Get("/cases?kind=election").Into(&elections)
 	for _, e := range elections.Items {
 		fileComplaints(w, community, e.Number)
-		if w.Chance(50) { // otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
+		if w.Chance(50) || w.tape != nil { // otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
 			w.PlayOut()
+		}
+		if w.isThorough() {
+			fileAppeal(w, community, e.Number)
 		}
 		fileAnnulments(w, community, e.Number)
 	}
@@ -41,15 +44,32 @@ func (w *World) streetOffice(community string) *Actor {
 // fileComplaints files a complaint that the street decides, and one against the street, which the district decides.
 func fileComplaints(w *World, community, election string) {
 	for _, againstStreet := range []bool{false, true} {
-		w.File(w.streetOffice(community), "election-complaint", Object{"community": w.successor(community), "election": election,
-			"points": "唱票没有公开", "by": complainant, "received": w.Today(), "against_street": againstStreet})
+		form := Object{"community": w.successor(community), "election": election, "points": "唱票没有公开", "by": complainant,
+			"received": w.Today(), "against_street": againstStreet}
+		if w.isThorough() {
+			form["phone"], form["accused"] = "13800000000", []string{"某甲"}
+			form["ballot"] = lastBallot(w, rulingForm{Election: election}).N
+		}
+		w.File(w.streetOffice(community), "election-complaint", form)
+	}
+}
+
+// fileAppeal has the district review the first complaint, if that has been decided.
+func fileAppeal(w *World, community, election string) {
+	if i := slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Case.Kind == "election-complaint" }); i >= 0 {
+		w.File(w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice), "election-complaint", Object{"community": w.successor(community),
+			"election": election, "points": "对处理决定不服", "received": w.Today(), "round": "appeal", "appeals": w.Cases[i].Number})
 	}
 }
 
 // fileAnnulments has the street and the district each take up the election of their own accord.
 func fileAnnulments(w *World, community, election string) {
 	for _, by := range []*Actor{w.streetOffice(community), w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice)} {
-		w.File(by, "election-void", Object{"community": w.successor(community), "election": election, "points": "唱票没有公开"})
+		c, _ := w.File(by, "election-void", Object{"community": w.successor(community), "election": election, "points": "唱票没有公开"})
+		if c != nil && w.tape != nil {
+			w.PlayOut()
+			refileRepeat(w, c)
+		}
 	}
 }
 
@@ -61,6 +81,9 @@ func filePostponement(w *World, community string) {
 	}
 	form := Object{"communities": []string{w.successor(community)}, "until": w.Today().AddMonths(72), "party_day": w.Today().AddDays(90),
 		"reason": "整体搬迁"}
+	if w.isThorough() {
+		form["day"] = w.Today().AddDays(120)
+	}
 	_, r := w.File(w.streetOffice(community), "election-postponement", form)
 	r.Must()
 }
@@ -74,18 +97,29 @@ type rulingForm struct {
 func driveRuling(c *Case) Driver {
 	w, seen := c.W, 0
 	form := func() (f rulingForm) { c.Decode(c.Filing.Form, &f); return f }
-	refused := false
+	refused, reseated := false, false
 	rare := drawScenario(w, 60, "decide/recount", "decide_district/recount", "recount/annul", "recount_district/annul")
 	rare.draw(w, 50, "decide/annul", "decide_district/annul")
+	if w.isThorough() {
+		rare = scenario{"decide/recount": true, "recount/reseat": true, "decide_district/annul": c.Form()["round"] != "appeal"}
+	}
 	answer := func(t *Turn) {
 		rare.steer(t)
 		switch {
+		case t.Task.Stage == "repeat" && w.isThorough():
+			repeatElection(c, t)
+		case strings.HasPrefix(t.Task.Stage, "reseat") && w.isThorough() && !reseated:
+			reseatRunnerUp(c, t, form())
+			reseated = true
 		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "reseat"), strings.HasPrefix(t.Task.Stage, "annul") && refused:
 			t.Answer = procedure.Abandon
 		case strings.HasPrefix(t.Task.Stage, "annul"):
 			t.Form["scope"], t.Form["offices"], t.Form["reason"] = Pick(w, []string{"whole", "offices"}), []string{"chair"}, "经查属实"
 			t.Form["ground"], t.Doubtful = Pick(w, []string{"committee", "candidates", "count"}), true
 			t.Done = func(r *Response) { refused = !r.OK() }
+			if w.isThorough() {
+				annulInTurn(c, t, form())
+			}
 		}
 	}
 	check := func() {
@@ -108,6 +142,79 @@ func driveRuling(c *Case) Driver {
 		}
 	}
 	return Driver{Answer: answer, Check: check}
+}
+
+// lastBallot returns the last ballot of the election that a ruling is about.
+func lastBallot(w *World, f rulingForm) electionapi.ElectionBallot {
+	var board electionapi.ElectionBoard
+	w.Auditor.Get("/elections/" + f.Election).Into(&board)
+	return board.Ballots[len(board.Ballots)-1]
+}
+
+// annulInTurn voids one winner's election, so that further rulings are possible. Only the district's own annulment voids all of it.
+func annulInTurn(c *Case, t *Turn, f rulingForm) {
+	t.Form["scope"], t.Form["ground"], t.Form["from"] = "whole", "other", "vote"
+	isLast := c.Case.Kind == "election-void" && t.Task.Stage == "annul_district"
+	if b := lastBallot(c.W, f); !isLast && b.Result != nil && len(b.Result.Seated) > 0 {
+		t.Form["scope"], t.Form["winners"] = "winners", []string{Pick(c.W, b.Result.Seated).Name}
+	}
+}
+
+// repeatElection opens the repeated election for a day that the check accepts or proposes. It gives up if that is refused.
+func repeatElection(c *Case, t *Turn) {
+	t.Answer, t.Form["day"], t.Doubtful = procedure.Submit, c.W.Today().AddDays(28), true // another election may be open
+	for _, f := range t.precheck().Findings {
+		if days := datesInNotice(f.Message); f.Code == "election.late" && len(days) > 0 {
+			t.Form["day"] = days[len(days)-1]
+		}
+	}
+	t.Done = func(r *Response) {
+		if !r.OK() {
+			t.By.Post("/tasks/"+t.Task.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Abandon, "opinion": "另行发起。"})
+		}
+	}
+}
+
+// refileRepeat has the street itself file the election that repeats an annulled one, after the first attempt has been ended.
+func refileRepeat(w *World, annulment *Case) {
+	f := annulment.Form()
+	kind := procedure.Kind("election")
+	form := Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "term": 7, "chooser": "representatives"}
+	if f["scope"] != "whole" {
+		kind, form = "by-election", Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "since": w.Today()}
+	}
+	if f["day"] != nil {
+		w.File(w.streetOffice(f["community"].(string)), kind, form)
+		w.PlayOut()
+	}
+}
+
+// reseatRunnerUp gives a winner's seat to somebody who has lost against him. If that is accepted, the election must show it.
+func reseatRunnerUp(c *Case, t *Turn, f rulingForm) {
+	t.Answer = procedure.Abandon
+	b := lastBallot(c.W, f)
+	if b.Result == nil {
+		return
+	}
+	isSeated := func(b electionapi.ElectionBallot, name string) bool {
+		return b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return s.Name == name })
+	}
+	for _, contest := range b.Contests {
+		won := slices.IndexFunc(contest.Candidates, func(name string) bool { return isSeated(b, name) })
+		lost := slices.IndexFunc(contest.Candidates, func(name string) bool { return !isSeated(b, name) })
+		if won < 0 || lost < 0 {
+			continue
+		}
+		announced, winner := contest.Candidates[won], contest.Candidates[lost]
+		t.Form["reseated"] = []Object{{"announced": announced, "winner": winner, "votes": b.Result.Returned - 1}}
+		t.Answer, t.Doubtful = procedure.Submit, true // he may be barred, or a winner's relative
+		t.Done = func(r *Response) {
+			if now := lastBallot(c.W, f); r.OK() && (isSeated(now, announced) || !isSeated(now, winner)) {
+				c.Failf("ruling.reseated", "%s has not taken the seat of %s", winner, announced)
+			}
+		}
+		return
+	}
 }
 
 // checkUnseated: no result of the election seats anybody whom a ruling has unseated.

@@ -127,7 +127,9 @@ func (run *CleanRun) caseOfEntry(position int) *Case {
 		return run.w.Case(s.task.Case)
 	}
 	for _, c := range run.w.Cases {
-		if s.before[c.Number].Number == "" && after[c.Number].Number != "" && c.Case.Parent == s.task.Case {
+		isNew := s.before[c.Number].Number == "" && after[c.Number].Number != ""
+		isFiledUnderAnother := s.task.Case == "" && s.before[c.Case.Parent].Number != "" // as a complaint is under its election
+		if isNew && (c.Case.Parent == s.task.Case || isFiledUnderAnother) {
 			return c
 		}
 	}

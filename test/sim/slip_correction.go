@@ -61,6 +61,9 @@ func (s *slipRun) correctSlip() bool {
 
 // trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case does not have yet.
 func (s *slipRun) trueValue(clean Object, field string) any {
+	if s.isConsumed {
+		return s.translateObject(s.entry.form)[field]
+	}
 	rows, isList := clean[field].([]any)
 	current, _ := s.states[s.number].form[field].([]any)
 	if isList && field != s.value.path[0] {

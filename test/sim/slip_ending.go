@@ -79,7 +79,7 @@ func newAnswerCoder(tasks []record.Task) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-func splitCells(row string) string { return strings.ReplaceAll(row, "｜", "\n") }
+func splitCells(row string) string { return strings.NewReplacer("｜", "\n", "：", "\n").Replace(row) }
 
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)

@@ -22,6 +22,8 @@ type slipRun struct {
 	moment int      // the position before which it is corrected; 0: a random one
 	fields []string // of the stored form, that have the slip
 	made   *madeCorrection
+	// isConsumed: the server has not stored the wrong value, only what follows from it.
+	isConsumed bool
 }
 
 // maxAttempts is how many wrong values are tried for one target.
@@ -88,19 +90,22 @@ func (s *slipRun) enterSlip() bool {
 	return false
 }
 
-// findSpoiledFields finds where the stored form has the slip: in its own field, or in the table that has a row for each unit or period.
+// findSpoiledFields finds where the stored form has the slip: in its own field, in the table that has a row for each unit or period, or
+// only in what the server has derived from it. A slip that leaves no trace is caught.
 func (s *slipRun) findSpoiledFields() bool {
-	clean := s.tape.writeFrom(s.position).before[s.number].form
-	s.fields = listChanges(clean, s.states[s.number].form)
-	if field := s.value.path[0]; slices.Contains(s.fields, field) {
+	clean, field := s.tape.writeFrom(s.position).before[s.number].form, s.value.path[0]
+	changes := listChanges(clean, s.states[s.number].form)
+	if len(changes) == 0 {
+		s.slip.Verdict = Caught
+		return false
+	}
+	isStored := slices.Contains(changes, field)
+	s.fields = slices.DeleteFunc(changes, func(table string) bool { return !strings.Contains(string(encode(clean[table])), `"`+field+`":`) })
+	s.isConsumed = !isStored && len(s.fields) == 0
+	if isStored || s.isConsumed {
 		s.fields = []string{field}
-	} else {
-		s.fields = slices.DeleteFunc(s.fields, func(table string) bool { return !strings.Contains(string(encode(clean[table])), `"`+field+`":`) })
 	}
-	if len(s.fields) == 0 {
-		s.slip.Verdict, s.slip.Why = Untested, "the server replaces the value"
-	}
-	return len(s.fields) > 0
+	return true
 }
 
 // drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after the end of its case.
@@ -145,7 +150,9 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	field := s.value.path[0]
 	before, after := step.before[s.number].form, s.tape.writeFrom(s.position + 1).before[s.number].form
 	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
-	return !isSameValue(before[field], after[field]) || s.fields[0] != field && isSameRow
+	// The clean run shows no change where an empty value is written anew.
+	isAskedAnew := isSameValue(before[field], nil) && slices.Contains(s.clean.w.Case(s.number).stage(step.task.Stage).Writes, field)
+	return !isSameValue(before[field], after[field]) || isAskedAnew && s.fields[0] == field || s.fields[0] != field && isSameRow
 }
 
 func (s *slipRun) mayLose(step *tapedStep, loses bool) {

@@ -18,6 +18,7 @@ type valueSchema struct {
 	Type       any
 	Format     string
 	MaxLength  int
+	ReadOnly   bool
 	Properties map[string]valueSchema
 	Items      *valueSchema
 	OneOf      []struct{ Const any }
@@ -58,9 +59,9 @@ func isRowNumber(step string) bool {
 
 // listWritten returns the values within v that it does not have from before.
 func listWritten(v typedValue, before any) (values []typedValue) {
-	_, isFlag := v.value.(bool)
 	_, isObject := v.value.(Object) // it may have flags, and one that is not set is a value too
-	if isSameValue(v.value, before) && (!isFlag && !isObject || before != nil) {
+	isTypedZero := before == nil && (isObject || v.value == false || v.value == 0.0)
+	if isSameValue(v.value, before) && !isTypedZero {
 		return nil
 	}
 	inner := func(step string, schema valueSchema, value, before any) {
@@ -71,7 +72,7 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 	case Object:
 		was, _ := before.(Object)
 		for _, name := range slices.Sorted(maps.Keys(now)) {
-			if schema, known := v.schema.Properties[name]; known {
+			if schema, known := v.schema.Properties[name]; known && !schema.ReadOnly {
 				inner(name, schema, now[name], was[name])
 			}
 		}

@@ -25,10 +25,15 @@ func (s *State) applyLeavers(stage string, form Form) {
 	s.changes.applyForm(stage, form, except(offList, s.offList), except(struck, s.struck))
 }
 
+// canLeaveEarlyAt reports whether a stage records people who leave before the next ballot's papers are issued.
+func canLeaveEarlyAt(stage string) bool {
+	return stage == Final.Name || stage == Arrange.Name || canRestoreAt(stage)
+}
+
 // updateOffBallotLeavers adds those who leave while not on the ballot to s.struck and s.offList, and removes those who are restored.
 func (s *State) updateOffBallotLeavers(stage string, form Form) {
 	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
-	if stage != Final.Name && !canRestoreAt(stage) {
+	if !canLeaveEarlyAt(stage) {
 		return
 	}
 	s.struck = union(s.struck, except(form.retiredOrDead(), s.recorded.retiredOrDead())...)
@@ -68,7 +73,7 @@ func (s *State) updateEarlyLeavers(stage string, form Form) {
 		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return indexOfPerson(form.People, p) < 0 && !p.isAmong(form.Withdrawn) }), l.Person)
 	}
 	for _, p := range s.standing {
-		if p.isAmong(form.Withdrawn) && (stage == Final.Name || canRestoreAt(stage)) {
+		if p.isAmong(form.Withdrawn) && canLeaveEarlyAt(stage) {
 			still = append(still, leaver{p, s.standing})
 		}
 	}

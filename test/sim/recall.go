@@ -97,6 +97,7 @@ func (r *recallRun) answer(t *Turn) {
 		t.Form["defence"] = Pick(w, []string{"", "账目已经补公开。"})
 		if w.isThorough() {
 			t.Form["verified"], t.Form["roll_note"] = m.electorate(m.mode), "已对照户籍资料核实。"
+			t.Form["defence"] = "账目已经补公开。"
 		}
 	case "call":
 		day, voters := w.Today().AddDays(w.Between(10, 20)), m.electorate(m.mode)

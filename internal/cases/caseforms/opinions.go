@@ -87,10 +87,11 @@ func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
 // consultations whose answers differ. Only each unit's last round counts.
 func tallyStages(tasks []cases.TaskView) (all []string) {
 	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
-		// A unit that was asked again counts once.
+		// A unit that was asked again counts once, and one that a correction has released from an earlier round not at all.
 		latest := slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
 			return t.Added == "" && slices.ContainsFunc(stage, func(later cases.TaskView) bool {
-				return later.Added == "" && later.Holder.Unit == t.Holder.Unit && later.Round > t.Round
+				isReplaced := later.Holder.Unit == t.Holder.Unit || t.ClosedFor() == procedure.DropUnneeded
+				return later.Added == "" && isReplaced && later.Round > t.Round
 			})
 		})
 		var counts []string

@@ -17,3 +17,15 @@ func TestAnInstructionOnAButtonIsNotPrinted(t *testing.T) {
 		require.Equal(t, want, describeOutcome(cases.TaskView{Task: task}))
 	}
 }
+
+func TestAUnitThatACorrectionHasReleasedIsNotCountedAsSilent(t *testing.T) {
+	t.Parallel()
+	heard := func(unit string, round int, label string) cases.TaskView {
+		return cases.TaskView{Task: record.Task{Stage: "hearing", Title: "听取意见", Round: round, Holder: procedure.Holder{Unit: unit},
+			Sign: procedure.Collect, State: record.TaskDone, Label: label}}
+	}
+	released := heard("0102", 1, "")
+	released.State, released.DropCause = record.TaskClosed, procedure.DropUnneeded
+	tasks := []cases.TaskView{heard("0101", 1, "同意"), released, heard("0201", 2, "不同意")}
+	require.Equal(t, []string{"听取意见：同意 1，不同意 1"}, tallyStages(tasks))
+}

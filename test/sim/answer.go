@@ -117,6 +117,9 @@ func (c *Case) send(t *Turn) bool {
 	if offer.Needs.Form && c.W.disturbs(5) && c.overtype(t, body) {
 		return true
 	}
+	if c.W.model.Corrects && c.W.Upset(30) && c.answerOnEarlierDay(t, offer, body) {
+		return true
+	}
 	var prepared *preparation
 	if c.W.disturbs(8) {
 		prepared = c.prepareAnswer(t, body)

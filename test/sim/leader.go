@@ -27,7 +27,7 @@ func (w *World) leader() *Actor {
 }
 
 // openToReaders matches the requests that are not GET, and either change nothing or concern only the sender's own account.
-var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contracts/schedule)|/(forecast|archive\.zip)$`)
+var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contracts/schedule)|/(forecast|corrections/preview|archive\.zip)$`)
 
 // tryAsLeader has a leader send an official's write just before the official does, when its input is known to fit. It must be refused.
 func (c *Client) tryAsLeader(method, path string, body any, summary string) {

@@ -21,7 +21,7 @@ type Model struct {
 	Losses int
 	// Silent makes people stay silent at random tasks.
 	Silent bool
-	// Corrects makes people correct free texts.
+	// Corrects makes people correct free texts, and type some answers late.
 	Corrects bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)

@@ -47,7 +47,7 @@ type World struct {
 	coverage   Coverage
 	observing  bool
 	racing     bool // a request is made in the middle of another one
-	// hasCorrections: a correction has been proposed or made in one of its cases.
+	// hasCorrections: a correction has been proposed or made in one of its cases, or an answer has had an earlier day.
 	hasCorrections bool
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool

@@ -1,0 +1,50 @@
+package sim
+
+import (
+	"maps"
+
+	"gongzhi/internal/cases"
+)
+
+// earlierDayTaken counts the answers that were recorded with an earlier day.
+const earlierDayTaken = "answer/earlier-day"
+
+// answerOnEarlierDay sends an answer with a day on which its step happened, and reports whether it was accepted. Only a day from that of
+// the previous step on may be. The task is then done on that day: at once if that gains no time, and otherwise when the superior agrees.
+func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) bool {
+	w, earliest, today := c.W, offer.Needs.EarliestDay, c.W.Today()
+	day := today.AddDays(Pick(w, []int{-1, 1}))
+	if !earliest.IsZero() {
+		day = earliest.AddDays(w.Between(-1, earliest.DaysUntil(today)-1))
+	}
+	body = maps.Clone(body)
+	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记"}
+	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
+	if !r.OK() {
+		return false
+	}
+	if earliest.IsZero() || day.Before(earliest) {
+		c.Failf("happened.day", "%s is accepted for %s; its earliest day is %s", t.Task.Stage, day, earliest)
+	}
+	w.hasCorrections = true // the models reckon their periods from the time of typing
+	var page cases.TaskDetail
+	isTaken := func() bool {
+		w.Auditor.Get("/tasks/" + t.Task.ID).Into(&page)
+		return page.Task.HappenedOn == day
+	}
+	if isTaken() {
+		if due := t.Task.Due; due != nil && !w.Now().Before(*due) && !page.Task.Late {
+			c.Failf("happened.unconfirmed", "%s was due at %s, and has become timely without a confirmation", t.Task.Stage, due)
+		}
+	} else {
+		w.Observe()
+		c.settleCorrection(t.By, isTaken)
+	}
+	if isTaken() {
+		w.coverage.reach(earlierDayTaken)
+		if t.Done != nil {
+			t.Done(r)
+		}
+	}
+	return true
+}

@@ -119,6 +119,9 @@ func (p Past) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, pastKey{}, p)
 }
 
+// IsPast reports whether ctx checks an earlier entry of some case again.
+func IsPast(ctx context.Context) bool { return ctx.Value(pastKey{}) != nil }
+
 // PastOf returns the past that Past.Context has selected for a case, if any.
 func PastOf(ctx context.Context, number string) (Past, bool) {
 	p, ok := ctx.Value(pastKey{}).(Past)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"gongzhi/internal/identity"
@@ -34,6 +35,8 @@ type Bought struct {
 	BudgetYear int `json:"budget_year,omitempty"`
 	// Approved purchases do not count towards a split.
 	Approved bool `json:"approved,omitempty"`
+	// Registered is when a contract without a case was entered. The rule does not read it.
+	Registered time.Time `json:"-"`
 }
 
 // ChannelChoice lists the procurement methods allowed for a purchase, with the reason.

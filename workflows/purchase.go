@@ -35,9 +35,14 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return c.runRenewal()
 	case matter.Lot > 0:
 		c.beginAsLot()
+		c.inviteAfter(review)
 	default:
-		c.consultOnNeed()
-		review = c.reviewPurchase()
+		c.Repeatable(func() {
+			c.intentDay = calendar.Date{}
+			c.consultOnNeed()
+			review = c.reviewPurchase()
+			c.inviteAfter(review)
+		})
 	}
 	for !c.isOver() {
 		switch review {
@@ -54,6 +59,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 			break
 		}
 		review = c.repeatLapsedReviews()
+		c.inviteAfter(review)
 	}
 	if matter.Lots > 0 {
 		return c.runLots()
@@ -104,7 +110,7 @@ func (c purchaseCase) consultOnNeed() {
 // publication, and the general and focused reviews. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := []Step{One(purchase.Need), One(purchase.Funding), One(purchase.Counsel)}
-	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent {
+	if c.matter.NeedsIntent() {
 		steps = append(steps, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
 			r := k.runRound(purchase.Publicity, again...)
 			if r != nil && r.answer == procedure.Publish {
@@ -144,16 +150,23 @@ func skippedOnce(stage procedure.Stage) Step {
 	}}
 }
 
-// runTender runs one tender from the invitation to the end of the service, and returns purchase.Awarded if it succeeded. For a
-// purchase with lots it does so once the invitation is answered. After a failure it returns the buyer's answer on how to go on. It
-// returns NoAnswer if the invitation has made the reviews lapse.
-func (c purchaseCase) runTender() (answer procedure.Answer) {
+// inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
+func (c purchaseCase) inviteAfter(review procedure.Answer) {
+	if c.isOver() || review == procedure.Refuse || review == procedure.Abandon {
+		return
+	}
 	c.signing = false
 	if c.pendingRuling() != nil && c.usesNewPath("a ruling between rounds") { // it was about the round that has ended
 		c.takeRulings()
 	}
 	c.publisher = procedure.Actor{}
 	c.runInvitationStage()
+}
+
+// runTender runs one tender from its answered invitation to the end of the service, and returns purchase.Awarded if it succeeded. For
+// a purchase with lots it does so at once. After a failure it returns the buyer's answer on how to go on. It returns NoAnswer if the
+// invitation has made the reviews lapse.
+func (c purchaseCase) runTender() (answer procedure.Answer) {
 	if c.publisher.User != "" && c.matter.Lapse.Reviews {
 		return procedure.NoAnswer
 	}
@@ -245,7 +258,7 @@ func (c purchaseCase) takesDeposits() bool {
 // askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. If the
 // channel has changed to one that needs a published intention, it asks for that first.
 func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
-	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
+	if c.matter.NeedsIntent() && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
 		if c.decideUnless(moot, purchase.Publicity) == procedure.Publish {
 			c.intentDay = c.today()
 			c.postNotice(purchase.NoticeIntent)

@@ -9,7 +9,7 @@ import (
 )
 
 // followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
-// candidate, and the deadlines that count from the signing.
+// candidate, the holders of the entrusted tasks, and the deadlines that count from the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
 	if c.abortNotice != nil {
 		c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
@@ -20,6 +20,9 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		if i >= len(before.Order) || before.Order[i] != candidate {
 			c.place = min(c.place, i+1)
 		}
+	}
+	if slices.Contains(made.Fields, "agency") {
+		c.reassignEntrustedTasks()
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {

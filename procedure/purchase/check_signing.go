@@ -75,6 +75,7 @@ func (k *checker) checkSignature() {
 	k.checkServiceTerm()
 	k.checkSigningDay()
 	k.checkChangedTerm()
+	k.checkYearOfLot()
 	k.checkRenewalContract()
 	k.checkLength("contract_no", "合同编号", f.ContractNo, 60)
 	var sum int64
@@ -155,6 +156,18 @@ func (k *checker) checkChangedTerm() {
 		k.Warn("purchase.term_shorter", "until", "服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
 	default:
 		k.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，长短不变", announced.From.Long(), announced.Until.Long())
+	}
+}
+
+// checkYearOfLot blocks a lot's service that moves into a year whose purchases rule out its method. Any other purchase meets this rule
+// through its filing, which a lot does not have.
+func (k *checker) checkYearOfLot() {
+	if !k.form.IsLot() || k.form.From.IsZero() || k.form.From.Year == k.Stored.From.Year {
+		return
+	}
+	choice, err := k.allowedChannels()
+	if err == nil && len(choice.With) > 0 {
+		k.blockOnRuleError("from", choice.Check(k.form.Channel), rules.PurchaseLimit, rules.TenderThreshold)
 	}
 }
 

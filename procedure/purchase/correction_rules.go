@@ -19,19 +19,24 @@ var (
 	contractFields = []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}
 )
 
-// correctionRules returns what follows when a value of a purchase is corrected. Only a tender goes back, from its opening to its
-// signing or its failure. Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that
+// correctionRules returns what follows when a value of a purchase is corrected. It goes back while its first invitation is being
+// prepared, and from the opening of a tender to its signing or its failure.
+// Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that
 // were given online stay as they are, because the stage's own checks run again.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	rules := procedure.CorrectionRules{
 		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
 		Names: []string{"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
 			"judges.name", "sheets.expert"},
-		Sections: [][]string{{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name}},
-		Consequences: []procedure.Consequence{{
-			Trigger:   procedure.Trigger{Fields: []string{"final_paper"}},
-			Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启",
-		}},
+		Sections: [][]string{
+			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
+			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name},
+		},
+		Consequences: []procedure.Consequence{
+			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
+		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
 		FindFinals: purchasing.FinalOnceRegistered(i,
 			slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})...),
@@ -126,6 +131,20 @@ func onceForm(holds func(Form) bool) procedure.Condition {
 		f, err := Parse(p.Form)
 		return err == nil && holds(f)
 	}
+}
+
+// isPreparing reports whether a running purchase stands between its consultation and its first invitation.
+func isPreparing(p procedure.Progress) bool {
+	return p.Closing == nil && p.HasEntered(Voices.Name) && !p.HasPassed(Invitation.Name)
+}
+
+// changesNeedOfIntent reports whether a correction adds the intention to reviews that have been planned, or takes it away.
+func changesNeedOfIntent(p procedure.Progress) bool {
+	needsIntent := func(raw []byte) bool {
+		f, err := Parse(raw)
+		return err == nil && Facts{Channel: f.Channel, Urgent: f.Urgent}.NeedsIntent()
+	}
+	return isPreparing(p) && p.HasEntered(Need.Name) && needsIntent(p.Form) != needsIntent(p.Corrected)
 }
 
 // tenderStart returns the position among the events of the last invitation; 0: there is none.

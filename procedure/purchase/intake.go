@@ -26,7 +26,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
 		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
-		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
+		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 	}
 }
 

@@ -70,6 +70,18 @@ func (f Facts) Notice(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
+// NeedsIntent reports whether the law requires the purchase's intention (采购意向) to be published.
+func (f Facts) NeedsIntent() bool { return UnderProcurementLaw(f.Channel) && !f.Urgent }
+
+// draftNotice returns the part of a published notice that quotes the facts.
+func (f Facts) draftNotice(published procedure.Posted) procedure.Posted {
+	n := f.Notice(published.What)
+	if n.What == NoticeIntent && !f.NeedsIntent() {
+		n.Text = "本项目不须公开采购意向，采购可能早于原来预计的时间开始。"
+	}
+	return n
+}
+
 // WriteNotice returns the body of a notice in the layout of the official platform, and the NoticeFacts to record with it.
 func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	n, err := newNotice(posted, raw, before)

@@ -78,7 +78,7 @@ func (c *Case) sitCommittee(t *Turn, online []*supplier) {
 			m.scoreOnline(judge)
 		}
 	}
-	if t.Form["sheets"] != nil && c.W.Upset(15) {
+	if t.Form["sheets"] != nil && (c.W.Upset(15) || c.W.chanceOnTape(25)) {
 		m.replaceMember()
 	}
 	done := t.Done

@@ -149,7 +149,9 @@ func (l *ledger) complete(terms Object) Object {
 		fen -= advance
 	}
 	last["items"] = []Object{{"name": "上门", "fen": fen / 2}, {"name": "回访", "fen": fen - fen/2}}
-	if l.channel != "grant" && w.Chance(30) {
+	if bonds, _ := terms["bonds"].([]any); len(bonds) > 0 { // the case has named the sum
+		bonds[0].(Object)["due"] = l.until.AddDays(30).String()
+	} else if l.channel != "grant" && w.Chance(30) {
 		terms["bonds"] = []Object{{"kind": "performance", "fen": l.price / 20, "due": l.until.AddDays(30).String()}}
 	}
 	return terms
@@ -318,8 +320,11 @@ func (l *ledger) settle() {
 
 func (l *ledger) pay(milestone int, fen int64, day calendar.Date, number string, doubtful bool) {
 	if l.write("payment", Object{"milestone": milestone, "fen": fen, "day": day.String(), "voucher": number}, doubtful) {
-		l.payments = append(l.payments, movement{milestone, day, fen, l.view.Lines[0].Seq, number})
-		l.checkVoucher(voucher{strings.ToUpper(strings.TrimSpace(number)), day.Year})
+		paid := movement{milestone, day, fen, l.view.Lines[0].Seq, number}
+		if !l.sharesVoucher(paid) {
+			l.checkVoucher(paid.plainVoucher())
+		}
+		l.payments = append(l.payments, paid)
 		l.check()
 	}
 }

@@ -2,8 +2,10 @@ package sim
 
 import (
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 )
 
 func sum(all []movement) (fen int64) {
@@ -88,6 +90,29 @@ func (l *ledger) check() {
 type voucher struct {
 	number string
 	year   int
+}
+
+func (m movement) plainVoucher() voucher {
+	return voucher{strings.ToUpper(strings.TrimSpace(m.voucher)), m.day.Year}
+}
+
+// sharesVoucher reports whether the voucher of a new payment has so far paid only other sums under other contracts, which is lawful.
+// It notes l among the street's books with payments.
+func (l *ledger) sharesVoucher(paid movement) (shared bool) {
+	books, _ := l.w.Memory["paying books "+l.unit].([]*ledger)
+	l.w.Memory["paying books "+l.unit] = record.AppendOnce(books, l)
+	for _, book := range books {
+		for _, earlier := range book.payments {
+			if earlier.plainVoucher() != paid.plainVoucher() {
+				continue
+			}
+			if book == l || earlier.fen == paid.fen {
+				return false
+			}
+			shared = true
+		}
+	}
+	return shared
 }
 
 // checkVoucher: a street pays on a voucher once.

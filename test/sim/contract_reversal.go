@@ -79,7 +79,7 @@ func (l *ledger) reverseAcceptance() {
 		if p.milestone == a.milestone {
 			l.undo(p.seq, false)
 			l.vouchers = append(l.vouchers, p.voucher)
-			l.releaseVoucher(voucher{strings.ToUpper(strings.TrimSpace(p.voucher)), p.day.Year})
+			l.releaseVoucher(p.plainVoucher())
 		}
 		return p.milestone == a.milestone
 	})

@@ -69,5 +69,10 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		require.Empty(t, openStageNames(project))
 		s.correctAndConfirm(project, Object{"first": 20_000_00, "second": 10_000_00}, procedure.StreetHead)
 		require.Equal(t, []string{"first"}, openStageNames(project))
+
+		s.registerContract(Object{"number": "XY-1", "pay_within": 30, "provider": Object{"name": "示例-甲", "code": scriptedFirms[0].code}}).Must()
+		renamed := proposalRows(2)
+		renamed[0]["title"] = "家访"
+		s.requireFinal(c, Object{"proposals": renamed}, "作废登记")
 	})
 }

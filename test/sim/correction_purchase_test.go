@@ -3,11 +3,14 @@ package sim
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 var paperBidders = []string{"示例-甲", "示例-乙", "示例-丙"}
@@ -338,5 +341,85 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 		require.Equal(t, procedure.Completed, c.Case.State)
 		require.NotContains(t, requireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
 		require.Contains(t, s.file(500, nil).Form()["assessment"], "合计 4,500.00 元")
+	})
+}
+
+func TestTheIntentionFollowsACorrectedUrgency(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.c = mustFile(s.clerk(), "purchase", s.talksForm(nil))
+		s.answer(s.c, "need", "submit", Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
+		s.answer(s.c, "funding", "accept", nil).Must()
+		s.correctAndConfirm(s.c, Object{"urgent": true}, procedure.PurchaseOffice)
+		s.answer(s.c, "counsel", "agree", nil).Must()
+		require.Equal(t, []string{"general"}, openStageNames(s.c))
+
+		s.correctAndConfirm(s.c, Object{"urgent": false}, procedure.PurchaseOffice)
+		require.Equal(t, []string{"intent"}, openStageNames(s.c))
+		s.answer(s.c, "intent", "publish", nil).Must()
+		s.correctAndConfirm(s.c, Object{"urgent": true}, procedure.PurchaseOffice)
+		requireWords(t, noticeTexts(s.c, procedure.NoticeOfCorrection)[0], "不须公开采购意向")
+		require.Equal(t, []string{"general"}, openStageNames(s.c))
+		require.Len(t, noticeTexts(s.c, "need"), 1)
+	})
+}
+
+func TestACorrectedCommunityIsAskedAndTheReviewsStand(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.prepare(s.talksForm(nil))
+		communities := s.w.CommunitiesOf(s.street)
+		s.w.Actor(communities[1].Code, procedure.CommunityDirector)
+		s.correctAndConfirm(s.c, Object{"communities": []string{communities[0].Code, communities[1].Code}}, procedure.PurchaseReview)
+		require.Equal(t, []string{"voices"}, openStageNames(s.c))
+		require.Equal(t, communities[1].Code, openTask(s.c, "voices").Holder.Unit)
+		s.answer(s.c, "voices", "agree", nil).Must()
+		require.Equal(t, []string{"start"}, openStageNames(s.c))
+		require.Len(t, noticeTexts(s.c, "intent"), 1)
+	})
+}
+
+func TestACorrectedAgentGetsTheOpenTask(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		mandate := Object{}
+		wrong := s.w.mandate(mandate, s.street)
+		right := s.w.Appoint(s.street, procedure.PurchaseAgent)
+		s.prepare(s.talksForm(mandate))
+		before := openTask(s.c, "start")
+		require.Equal(t, wrong.User, before.Holder.User)
+		for name, user := range map[string]string{right.Name: right.User, "": ""} {
+			agency := sampleform.Override(mandate["agency"].(Object), Object{"agent": name})
+			s.correctAndConfirm(s.c, Object{"agency": agency}, procedure.PurchaseReview)
+			require.Equal(t, []string{"start"}, openStageNames(s.c))
+			require.Equal(t, user, openTask(s.c, "start").Holder.User)
+			require.Equal(t, before.Day, openTask(s.c, "start").Day)
+		}
+	})
+}
+
+func TestALotCannotMoveIntoAYearThatItWouldSplit(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		from := calendar.Date{Year: s.w.Today().AddDays(100).Year, Month: time.December, Day: 20}
+		next := from.AddDays(20)
+		term := func(from calendar.Date) Object {
+			return Object{"from": from.String(), "until": from.AddDays(100).String()}
+		}
+		s.announce(sampleform.Override(term(from), Object{"lots": twoLots()}))
+		mustFile(s.clerk(), "purchase", s.talksForm(sampleform.Override(term(next), Object{"budget": 1_500_000_00})))
+		_, lots := s.lots()
+		s.awardTo(lots[0], 600_000_00)
+		signing := sampleform.Override(term(next), Object{"parts": []Object{{"day": next.AddDays(100).String(), "price": 600_000_00}}})
+		s.refused(s.answer(lots[0], "signed", "submit", signing), rules.CodePurchaseSplit)
+	})
+}
+
+func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		first := s.file(3000, nil)
+		assessment := first.Form()["assessment"]
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		second := s.file(4000, Object{"quotes": otherQuotes(4100, 4200)})
+		s.correctAndConfirm(first, Object{"quotes": otherQuotes(2900), "why_chosen": goodReason})
+		require.Contains(t, first.Form()["assessment"], assessment, "the later purchase does not count")
+		s.requireFinal(first, Object{"amount": 30_000_00}, second.Number)
+		s.correctAndConfirm(second, Object{"amount": 3900_00})
 	})
 }

@@ -24,11 +24,13 @@ func fileGrant(w *World) {
 		needs = append(needs, Object{"community": code, "field": "为老", "text": "独居老人白天没有人说话"})
 	}
 	from, ceiling := w.Today().AddDays(w.Between(30, 90)), w.Between(3, 8)*10_000_00
-	_, r := w.File(w.Actor(street, procedure.StreetOffice), "grant", Object{
+	form := Object{
 		"title": fmt.Sprintf("第 %d 批公益创投", len(w.Cases)+1), "needs": needs, "budget": ceiling * w.Between(10, 22) / 10, "source": "社区公益金", "ceiling": ceiling,
 		"expected": w.Between(1, 3), "conditions": "依法登记。", "from": from.String(), "until": from.AddDays(w.Between(90, 360)).String(),
 		"criteria": []Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
-	})
+	}
+	w.fillOptional(form, Object{"contact": sampleContact, "social": false})
+	_, r := w.File(w.Actor(street, procedure.StreetOffice), "grant", form)
 	r.Must()
 }
 
@@ -133,7 +135,7 @@ func (g *grantRun) answer(t *Turn) {
 			t.Form["last"] = t.day("last").AddDays(-w.Between(1, 9)).String()
 		}
 	case "change":
-		t.Skip = !w.Upset(8)
+		t.Skip = !w.Upset(8) && (t.Form["change"] != nil || !w.chanceOnTape(20))
 		t.Form["change"], t.Form["last"] = "申报书可以不装订。", laterDay(t.day("last"), addWorkingDays(w.Today(), 4)).String()
 		g.postponeTerm(t, t.day("last").AddDays(1))
 	case "screening":
@@ -164,7 +166,7 @@ func (g *grantRun) answer(t *Turn) {
 		t.Form["answers"] = "收到一件异议，已经核实。"
 	case "succession":
 		g.checkSuccessor(t)
-		if by := g.publisher(); by != nil && w.Chance(70) { // projects are opened in his name
+		if by := g.publisher(); by != nil && w.tape == nil && w.Chance(70) { // projects are opened in his name
 			w.Dismiss(by)
 		}
 		fallthrough

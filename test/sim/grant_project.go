@@ -137,6 +137,7 @@ func (p *projectRun) agree(t *Turn) {
 		t.Answer = "declined"
 	}
 	t.takeProposed("communities", "from", "until", "mid", "first", "second", "rest")
+	w.fillOptional(t.Form, Object{"signed_on": w.Today().String()})
 	if t.day("until").Before(w.Today().AddDays(30)) {
 		t.Form["from"], t.Form["mid"], t.Form["until"] = w.Today().String(), w.Today().AddDays(45).String(), w.Today().AddDays(90).String()
 	}

@@ -22,6 +22,8 @@ const (
 
 var purchaseItems = []string{"助浴服务", "助餐服务", "课后托管", "文体活动", "心理咨询", "法律援助", "楼道保洁", "就业辅导"}
 
+var sampleContact = Object{"name": "示例-岑联", "phone": "010-5550123", "address": "东关路 12 号"}
+
 // purchaseForm is what the model reads of a form.
 type purchaseForm struct {
 	continuation
@@ -65,7 +67,7 @@ func filePurchase(w *World) {
 		budget = int64(w.Between(3, 290)) * 1000_00
 	case channel == "tender":
 		budget += tenderThreshold
-	case w.Chance(10):
+	case w.Chance(10) || w.chanceOnTape(20):
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
 	form["budget"] = budget
@@ -78,9 +80,11 @@ func filePurchase(w *World) {
 	if channel != "below_limit" && w.Chance(25) {
 		w.mandate(form, street)
 	}
+	w.fillOptional(form, Object{"urgent": false})
 	if w.Chance(10) {
 		form["urgent"] = true
 	}
+	w.fillOptional(form, Object{"contact": sampleContact})
 	w.divideOrRenew(form)
 	w.setCeilings(form)
 	items := slices.Concat([]string{w.usualItem()}, Shuffled(w, purchaseItems))
@@ -125,7 +129,8 @@ type purchaseRun struct {
 
 	rounds   int
 	invited  calendar.Date
-	expected []*bid // not handed in yet
+	sole     *supplier // whom the notice of a single source names; nil: nobody
+	expected []*bid    // not handed in yet
 	bids     []*bid
 	finals   finalRun
 	scoring  string // the rules when the offers were opened
@@ -182,7 +187,7 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "start":
 		p.invite(t)
 	case "change":
-		t.Skip = !w.Upset(6)
+		t.Skip = !w.Upset(6) && (t.Form["change"] != nil || !w.chanceOnTape(20))
 		t.Form["change"] = "回访改为每两周一次。"
 		if t.Doubtful = w.Upset(25); !t.Doubtful { // a late change must postpone the closing
 			t.Form["open"] = addWorkingDays(laterDay(t.day("open"), w.Today().AddDays(21)), 1).String()
@@ -225,9 +230,31 @@ func (p *purchaseRun) answer(t *Turn) {
 	if slices.Contains([]string{"need", "start", "again"}, t.Task.Stage) {
 		dropAgent(t)
 	}
+	p.fillOptional(t)
 	p.chooseTerms(t)
 	p.detours.take(t)
 	p.answerContinued(t)
+}
+
+// fillOptional writes the fields of a stage on which nothing in the model depends.
+func (p *purchaseRun) fillOptional(t *Turn) {
+	w := p.W
+	w.fillOptional(t.Form, map[string]Object{
+		"need":   {"qualifications": "有养老服务的经验"},
+		"start":  {"place": "街道办事处 201 室"},
+		"change": {"change_was": "每月回访一次。"},
+		"report": {"meeting": Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "没有不同意见"}},
+		"result": {"awardee": Object{"address": "江宁路 20 号", "phone": "010-5550166"}},
+		"signed": {"contract_no": "HT-" + p.Number, "pay_within": 30, "performance_bond": 100_00},
+	}[t.Task.Stage])
+	if w.tape != nil && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
+		p.sole = p.interested()[0]
+		w.fillOptional(t.Form, Object{
+			"sole":         Object{"supplier": p.sole.name, "address": "江宁路 20 号", "reasons": "本区只有这一家"},
+			"sole_experts": []Object{{"name": "示例-论证人", "employer": "示例-职业学院", "title": "教授", "opinion": "同意"}},
+			"finance":      sampleContact,
+		})
+	}
 }
 
 // tenderIfSplit changes to a tender where a postponed service has come into a year in which the street has bought the same item.
@@ -303,6 +330,7 @@ func (p *purchaseRun) sign(t *Turn) {
 		t.Answer = "declined"
 	}
 	delete(t.Form, "signed_on")
+	w.fillOptional(t.Form, Object{"signed_on": w.Today().String()})
 	if p.hasField("signed_on") && w.Upset(25) {
 		t.Form["signed_on"], t.Doubtful = w.Today().AddDays(-w.Between(1, 12)).String(), true
 	}
@@ -310,6 +338,9 @@ func (p *purchaseRun) sign(t *Turn) {
 		t.Doubtful = true // the term is not looked at
 	} else {
 		p.postponeTerm(t, w.Today())
+	}
+	if t.day("from").Year != p.form.From.Year {
+		t.giveUpOn(rules.CodePurchaseSplit, "declined")
 	}
 	from, until, n := t.day("from"), t.day("until"), w.Between(1, 3)
 	var parts []Object

@@ -36,13 +36,17 @@ func (p *purchaseRun) expectBids() {
 		n = w.Between(0, 2)
 	}
 	p.expected, p.bids, p.finals = nil, nil, finalRun{wanted: w.Chance(60)}
+	if p.sole != nil && p.form.Channel == "sole_source" {
+		p.bids = []*bid{{supplier: p.sole, submitted: p.form.limit() / 10 * 9}}
+		return
+	}
 	for i, s := range p.interested()[:n] {
 		share := w.Between(800, 1000)
 		if w.Upset(12) {
 			share = Pick(w, []int{w.Between(350, 700), w.Between(1001, 1100)})
 		}
 		b := &bid{supplier: s, online: w.Chance(65) && n > 1, submitted: p.form.limit() / 1000 * int64(share)}
-		if i > 0 && w.Chance(6) {
+		if i > 0 && (w.Chance(6) || w.chanceOnTape(15)) {
 			b.submitted = slices.Concat(p.expected, p.bids)[0].submitted
 		}
 		if b.online {

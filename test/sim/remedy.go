@@ -90,8 +90,9 @@ func (p *purchaseRun) correspond() {
 				if sent := addWorkingDays(l.received, 15); sent.Before(received) { // it has lain in the office
 					received = sent
 				}
-				w.File(w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
-					Object{"purchase": p.Number, "challenge": l.number, "by": l.by.name, "received": received.String(), "points": "对答复不满意。"})
+				form := Object{"purchase": p.Number, "challenge": l.number, "by": l.by.name, "received": received.String(), "points": "对答复不满意。"}
+				w.fillOptional(form, Object{"code": l.by.code})
+				w.File(w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint", form)
 			}
 		}
 	}
@@ -101,7 +102,7 @@ func (p *purchaseRun) correspond() {
 func (p *purchaseRun) write(about string) {
 	w := p.W
 	received := w.Today()
-	paper := w.Chance(30) || p.book != nil
+	paper := w.Chance(30) || p.book != nil || w.chanceOnTape(70)
 	if paper && p.book != nil && p.challengeEnd().Before(received) && w.Chance(70) {
 		received = p.challengeEnd()
 	}
@@ -126,6 +127,7 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 		return
 	}
 	kind, form := procedure.Kind("purchase-inquiry"), Object{"purchase": p.Number, "by": l.by.name, "received": received.String(), "points": l.points}
+	w.fillOptional(form, Object{"code": l.by.code})
 	if about != "question" {
 		kind, form["about"], form["holds"] = "purchase-challenge", about, !w.Upset(20)
 	}

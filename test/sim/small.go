@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -38,6 +39,9 @@ func fileSmallPurchases(w *World) {
 	}
 	street := Pick(w, w.Streets).Code
 	for range w.Between(2, 4) {
+		if w.tape != nil { // a correction tells earlier purchases from later ones by their time
+			w.Advance(w.Now().Add(time.Minute))
+		}
 		if w.Chance(15) {
 			w.contractWithoutCase(street)
 		}
@@ -45,6 +49,7 @@ func fileSmallPurchases(w *World) {
 		if w.Chance(40) { // the sums of the usual items soon need a contract
 			form["item"] = Pick(w, purchaseItems)
 		}
+		w.fillOptional(form, Object{"need": "重阳节活动用"})
 		doubtful := w.planSmallPurchase(form)
 		if _, r := w.File(w.Actor(street, procedure.StreetOffice), "small-purchase", form); !r.OK() && !doubtful && !r.Says("small.limit") {
 			w.Failf("refused.small-purchase", "", "%v is valid: %s", form, r)

@@ -268,3 +268,13 @@ func encode(v any) json.RawMessage {
 	raw, _ := json.Marshal(v) // apiclient reports a body that cannot be encoded
 	return raw
 }
+
+// fillOptional adds fields that a model otherwise leaves empty to a form, in the clean run of slips only.
+func (w *World) fillOptional(form, fields Object) {
+	if w.tape != nil {
+		maps.Copy(form, fields)
+	}
+}
+
+// chanceOnTape is Chance for what happens only in the clean run of slips. Other runs draw nothing.
+func (w *World) chanceOnTape(percent int) bool { return w.tape != nil && w.Chance(percent) }

@@ -1,14 +1,16 @@
 package grant
 
 import (
+	"context"
 	"slices"
+	"strconv"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
 // correctionRules returns what follows when a value of a call is corrected. It goes back between the screening and the published list.
-func correctionRules() procedure.CorrectionRules {
+func (i intake) correctionRules() procedure.CorrectionRules {
 	isScreened := func(p procedure.Progress) bool {
 		return purchasing.LastExit(p.History, Screening.Name) > purchasing.LastEntry(p.History, Notice.Name) && !p.HasPassed(Review.Name)
 	}
@@ -44,8 +46,48 @@ func correctionRules() procedure.CorrectionRules {
 				Instead: "不应资助的项目，在它的办件里登记放弃资助，或者办理「终止项目」；还没有签订协议就放弃的，由下一名递补",
 			},
 		},
+		FindFinals: i.findProjectFinals,
 		Retracted: func(p procedure.Progress) []procedure.PostedNotice {
 			return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool { return n.What != NoticeList })
 		},
 	}
+}
+
+// findProjectFinals returns a point of no return for the organisation and the title of each project that has copied them for good.
+func (i intake) findProjectFinals(ctx context.Context, number string) (finals []procedure.Final, err error) {
+	history, err := procedure.ReadState(ctx, i, number, purchasing.FoldHistory)
+	if err != nil {
+		return nil, err
+	}
+	for _, project := range history.Children {
+		place, err := strconv.Atoi(project.Key)
+		if err != nil || project.Case == "" {
+			continue
+		}
+		renamed := procedure.Trigger{Fields: []string{"proposals"}, Once: func(p procedure.Progress) bool { return renamesProject(p, place) }}
+		if project.Outcome != nil {
+			finals = append(finals, procedure.Final{
+				Trigger: renamed, Why: "项目 " + project.Case + " 已经按这个名称办结", Basis: PlatformBasis("征集办件须与项目的档案一致"),
+				Instead: "请写书面说明，与两个办件的档案一同保存",
+			})
+		}
+		registered, err := purchasing.FinalOnceRegistered(i)(ctx, project.Case)
+		if err != nil {
+			return nil, err
+		}
+		for _, final := range registered {
+			final.Trigger, final.Why = renamed, "项目 "+project.Case+" 的"+final.Why
+			finals = append(finals, final)
+		}
+	}
+	return finals, nil
+}
+
+// renamesProject reports whether a correction changes the organisation or the title at a place of the list.
+func renamesProject(p procedure.Progress, place int) bool {
+	before, _ := Parse(p.Form) // it has been accepted
+	after, err := Parse(p.Corrected)
+	was, _ := before.ProposalAt(place)
+	is, _ := after.ProposalAt(place)
+	return err == nil && (was.Name != is.Name || was.Title != is.Title)
 }

@@ -21,7 +21,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		StepRules: procedure.StepRules{Fields: []string{"proposals"}},
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), NameSubject: i.NameSubject,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: correctionRules(),
+		Corrections: i.correctionRules(),
 		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
 	}
 }

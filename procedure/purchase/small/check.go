@@ -20,6 +20,7 @@ type Context struct {
 	Today, Filed calendar.Date
 	Pack         rules.Pack
 	Earlier      []rules.Bought        // the street's other purchases, of every kind
+	Later        []rules.Bought        // those recorded after an entry that is checked again: they count for the limit, not for its tier
 	Others       purchasing.SmallCases // the small ones among them, with their forms
 	Communities  []string              // of the street
 	Stored       Form                  // the form in force of a case under way

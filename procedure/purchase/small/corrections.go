@@ -1,8 +1,14 @@
 package small
 
 import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // correctionRules returns what follows when a value of a small purchase is corrected. If the tier changes, the approvals that are
@@ -24,9 +30,80 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Trigger: procedure.Trigger{Fields: Procedure().Writable(""), Once: procedure.OncePassed(Review.Name)}, Confirmer: buyer, Why: reviewed},
 			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},
-		FindFinals: purchasing.FinalOnceRegistered(i, "title", "item", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"),
+		FindFinals: i.findFinals,
 		Instead:    "请在「" + Revision.Title + "」里填写正确的内容",
 	}
+}
+
+// findFinals returns the points of no return of what the contract ledger has copied, and of what later small purchases have added up.
+func (i intake) findFinals(ctx context.Context, number string) ([]procedure.Final, error) {
+	copied := []string{"title", "item", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"}
+	finals, err := purchasing.FinalOnceRegistered(i, copied...)(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	later, err := i.listLaterCases(ctx, number)
+	for _, other := range later {
+		changesTotal := func(p procedure.Progress) bool {
+			was, _ := Parse(p.Form) // it has been accepted
+			is, err := Parse(p.Corrected)
+			return err == nil && amountCountedBy(other, was) != amountCountedBy(other, is)
+		}
+		finals = append(finals, procedure.Final{
+			Trigger: procedure.Trigger{Fields: []string{"item", "amount", "from"}, Once: changesTotal},
+			Why:     "后来的采购 " + other.Number + " 已经按这一品目原来的年度合计定档",
+			Basis:   procedure.Basis{Text: "本平台设定：同一品目按年度合计审批", Tag: "D"},
+			Instead: "请审批人退回修改，或者点「" + revise.Label + "」，按全年的合计重新审批；已经办结的，请写书面说明与档案一同保存",
+		})
+	}
+	return finals, err
+}
+
+// amountCountedBy returns what the application f adds to the year's total of another purchase.
+func amountCountedBy(other purchasing.SmallCase, f Form) int64 {
+	if identity.SameItem(other.Item, f.Item) && other.From.Year == f.From.Year {
+		return f.Amount
+	}
+	return 0
+}
+
+// listLaterCases returns the buyer's small purchases that were filed after the case with a number.
+func (i intake) listLaterCases(ctx context.Context, number string) (purchasing.SmallCases, error) {
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	all, err := i.Concerning(ctx, filed.Unit, Kind) // the oldest first
+	if err != nil {
+		return nil, err
+	}
+	own := slices.IndexFunc(all, func(c procedure.Filed) bool { return c.Number == number })
+	others, err := purchasing.ReadSmallCases(ctx, i, procedure.Filer{Actor: procedure.Actor{Unit: filed.Unit}, Case: number})
+	return slices.DeleteFunc(others, func(other purchasing.SmallCase) bool {
+		return !slices.ContainsFunc(all[own+1:], func(c procedure.Filed) bool { return c.Number == other.Number })
+	}), err
+}
+
+// separateLater moves the purchases that were recorded after now to c.Later, if an earlier entry is being checked again.
+func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) error {
+	if !procedure.IsPast(ctx) {
+		return nil
+	}
+	for _, b := range c.Earlier {
+		started, err := i.Events(ctx, b.Number, 0, 1)
+		if err != nil {
+			return err
+		}
+		if b.Registered.After(now) || len(started) > 0 && started[0].At.After(now) {
+			c.Later = append(c.Later, b)
+		}
+	}
+	isLater := func(number string) bool {
+		return slices.ContainsFunc(c.Later, func(b rules.Bought) bool { return b.Number == number })
+	}
+	c.Earlier = slices.DeleteFunc(c.Earlier, func(b rules.Bought) bool { return isLater(b.Number) })
+	c.Others = slices.DeleteFunc(c.Others, func(other purchasing.SmallCase) bool { return isLater(other.Number) })
+	return nil
 }
 
 // draftNotice returns the part of a published notice that quotes the facts.

@@ -38,7 +38,10 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if c.Others, err = purchasing.ReadSmallCases(ctx, i, who); err != nil {
 		return c, err
 	}
-	if c.Earlier, err = purchase.ListEarlier(ctx, i.Reads, who); err != nil || who.Case == "" {
+	if c.Earlier, err = purchase.ListEarlier(ctx, i.Reads, who); err != nil {
+		return c, err
+	}
+	if err = i.separateLater(ctx, &c, now); err != nil || who.Case == "" {
 		return c, err
 	}
 	r, err := purchasing.RequireRecord[Form](ctx, i, who.Case, Fold)

@@ -23,7 +23,11 @@ type total struct {
 
 // totalOf returns fen plus the year's other purchases of f's item, with their tier. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
-	choice, err := rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}, c.Earlier, c.Pack.Limits())
+	own := rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}
+	choice, err := rules.ChooseChannel(own, slices.Concat(c.Earlier, c.Later), c.Pack.Limits())
+	if len(c.Later) > 0 && slices.Contains(choice.Open, rules.BelowLimit) {
+		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
+	}
 	return total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
 		overLimit: !slices.Contains(choice.Open, rules.BelowLimit)}, err
 }

@@ -214,7 +214,7 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 	all := slices.Clone(cases)
 	for _, b := range books {
 		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, BudgetYear: b.budgetYear(),
-			Channel: b.Channel, Approved: rules.NamesApproval(b.Approval)}
+			Channel: b.Channel, Approved: rules.NamesApproval(b.Approval), Registered: b.Entries[0].At}
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)

@@ -59,8 +59,16 @@ func (w *World) readDocuments(c caseState) map[string][]string {
 	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
 	documents["notice"] = splitSentences(strings.Join(procedure.Map(documents["notice"], splitCells), "\n"))
 	documents["approval"] = procedure.Map(documents["approval"], newAnswerCoder(c.ended).Replace)
+	// A display's period has the title of its notice as published. Apart from the other cells, the correction notice quotes it.
+	if lines := documents["approval"]; slices.Contains(lines, headOfPeriods) {
+		i := slices.Index(lines, headOfPeriods) + 1
+		documents["approval"] = slices.Concat(lines[:i], splitSentences(splitCells(strings.Join(lines[i:], "\n"))))
+	}
 	return documents
 }
+
+// headOfPeriods begins the last table of an approval form.
+const headOfPeriods = "期限｜起算｜到期｜状态｜依据｜"
 
 // newAnswerCoder replaces the wording of the answers to tasks by their codes. An answer that stands keeps the words of its time.
 func newAnswerCoder(tasks []record.Task) *strings.Replacer {
@@ -222,7 +230,7 @@ func (c comparison) compareContents(want, got caseEnding) {
 	c.compareNotices(want, got)
 	for _, kind := range slices.Sorted(maps.Keys(want.documents)) {
 		lines := want.documents[kind]
-		if i := slices.Index(lines, "期限｜起算｜到期｜状态｜依据｜"); i >= 0 && c.periodsAside {
+		if i := slices.Index(lines, headOfPeriods); i >= 0 && (c.periodsAside || c.daysAside) {
 			lines = lines[:i]
 		}
 		missing := c.findUncorrected(c.findMissing(lines, got.documents[kind]), correctionsOf(got, ""))

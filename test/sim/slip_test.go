@@ -23,6 +23,7 @@ var quickSlips = []struct {
 	slips int
 }{
 	{"party", 2, 8},
+	{"bound-templates", 1025579491695, 2},
 	{"small", 97896977907, 4},
 	{"refusal", 675629522682, 5},
 }

@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 )
 
 // slipRun is a replay with one slip.
@@ -199,6 +201,13 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			continue
 		}
 		no = s.take(step, nil)
+		if first == nil && no != nil && no.response != nil && no.response.Problem.Code == "poll.roll" {
+			first = no
+			if no = s.renewRoll(step); no != nil {
+				return no
+			}
+			continue
+		}
 		first = cmp.Or(first, no)
 		isBehind := no != nil && no.response == nil || isLast && s.states[s.number].State.Open()
 		if !isBehind {
@@ -209,6 +218,24 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 		}
 	}
 	return first
+}
+
+// renewRoll does what the refusal of a step asks for when a correction has outdated the roll of a vote: it imports the latest file
+// again and, if the display is over, has the roll displayed again.
+func (s *slipRun) renewRoll(refused *tapedStep) *misfit {
+	for _, step := range slices.Backward(s.tape.steps[:s.position]) {
+		if !step.isWrite() || step.request.Path != "/polls/"+s.number+"/roll" {
+			continue
+		}
+		if no := s.take(step, nil); no != nil || refused.task.Stage != consent.RollObjections.Name {
+			return no
+		}
+		renewal, body := *refused, refused.body()
+		body.Data = encode(Object{"action": procedure.ActAnswer, "answer": consent.Renew, "opinion": "清册已经重新导入。"})
+		renewal.request.Body = body
+		return s.take(&renewal, nil)
+	}
+	return nil
 }
 
 // checkValuesOnly holds what is true of a case that the slip has ended otherwise: it gets the notices of the preview.

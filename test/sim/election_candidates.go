@@ -205,6 +205,9 @@ func (e *electionRun) standDown(t *Turn) {
 	e.furtherNominationFollows(t.Task.Stage)
 	t.Form["withdrawn"] = append(f.Withdrawn, gone.Name)
 	t.Doubtful = true // it may leave too few, or a successor may hold a proxy
+	if w.tape != nil {
+		t.Done = func(r *Response) { e.scenario["withdrawal"] = !r.OK() } // the property needs one
+	}
 	for _, next := range nomineesFor(e.audit.vetted, gone.Office) {
 		if !hasPerson(nomineeNames(f.People), next.Name) {
 			t.Form["people"] = append(f.People, next)

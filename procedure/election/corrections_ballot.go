@@ -12,7 +12,7 @@ import (
 // BallotFinals returns the points of no return for what a paper ballot takes from the form. hooks are those of its procedure.
 func BallotFinals(hooks electing.Hooks) []procedure.Final {
 	r := ballotReader{hooks}
-	terms := []string{"mode", "chairs", "vices", "members", "voters", "sitting", "people", "stations", "added"}
+	terms := []string{"mode", "chairs", "vices", "members", "voters", "sitting", "people", "ranking", "stations", "added"}
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}},
@@ -23,7 +23,7 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
 			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用", Basis: legalBasis(lawCommittee+"第十九条", "T"),
 			Instead: "少了投票站的，投票结束以前「" + AddStation.Title + "」，多了的办理「" + VoidBox.Title +
-				"」；名称有出入的，照常计票。选举的方式、名额或者人选有误的，公布结果以后由街道发起「认定选举无效」",
+				"」；名称或者排列有出入的，照常计票。选举的方式、名额或者人选有误的，公布结果以后由街道发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},

@@ -45,6 +45,10 @@ type Consequence struct {
 	Trigger
 	// Rework makes the case go back. It may be empty: the stages and holders that are new on the path are asked in any case.
 	Rework *Rework
+	// Steps says in Chinese which steps an empty Rework adds or drops.
+	Steps string
+	// Evidence names, in Chinese, the paper that must be attached to the correction.
+	Evidence string
 	// Confirmer is a post that must confirm. Why is the Chinese reason that it is shown.
 	Confirmer Seat
 	Why       string

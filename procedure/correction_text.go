@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure/blocks"
@@ -31,11 +32,11 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 	for _, e := range NewPatch(before, after).Edits() {
 		field, value := root, e.whole
 		var titles []string
-		for _, step := range e.Path {
+		for depth, step := range e.Path {
 			if rows, is := value.([]any); is {
 				i, _ := strconv.Atoi(step) // Edits has numbered the row
 				field, value = field.item(), rows[i]
-				titles = append(titles, w.rowTitle(value, i))
+				titles = append(titles, w.rowTitle(field, schemaPath(e.Path[:depth]), value, i))
 				continue
 			}
 			field, value = field.Properties[step], asObject(value)[step]
@@ -58,13 +59,22 @@ type valueWriter struct {
 	unitName func(code string) string
 }
 
-// rowTitle names the row with the index i by its name, unit or number.
-func (w valueWriter) rowTitle(row any, i int) string {
+// rowTitle names the row with the index i by its name, unit, first short texts or number. f is its schema, at a schemaPath.
+func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
+	const mostTexts, longestText = 2, 40
 	name, _ := asObject(row)["name"].(string)
 	if unit, has := asObject(row)[UnitColumn].(string); has && name == "" {
 		name = w.unitName(unit)
 	}
-	return cmp.Or(name, fmt.Sprintf("第 %d 项", i+1))
+	var texts []string
+	for _, column := range f.Required { // unlike the properties, these are in order
+		text, _ := asObject(row)[column].(string)
+		isPlain := w.Widgets[path+"."+column] == "" && f.Properties[column].Format == "" && len(f.Properties[column].OneOf) == 0
+		if isPlain && text != "" && utf8.RuneCountInString(text) <= longestText && len(texts) < mostTexts {
+			texts = append(texts, text)
+		}
+	}
+	return cmp.Or(name, strings.Join(texts, " · "), fmt.Sprintf("第 %d 项", i+1))
 }
 
 // text formats a value whose schema is f, at a schemaPath.

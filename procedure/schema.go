@@ -11,6 +11,7 @@ type formField struct {
 	Default    json.RawMessage
 	Format     string
 	Places     int // of a fixed-point number
+	Required   []string
 	Properties map[string]formField
 	Items      *formField
 	OneOf      []struct{ Const, Title any }

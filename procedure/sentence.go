@@ -366,6 +366,7 @@ func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) senten
 // addHolders appends the names of the first two tasks' holders, followed by the total number if there are more.
 func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 	const named = 2
+	all = withoutRepeatedUnits(all)
 	for i, p := range all {
 		switch {
 		case i == named:
@@ -380,6 +381,17 @@ func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 		w = w.addStrong(p.Holder.Title())
 	}
 	return w
+}
+
+// withoutRepeatedUnits returns the tasks without those that would name a unit again, because it has several posts or tasks.
+func withoutRepeatedUnits(all []Pending) (distinct []Pending) {
+	for _, p := range all {
+		isSame := func(o Pending) bool { return o.Holder.User == p.Holder.User && o.Holder.Title() == p.Holder.Title() }
+		if !slices.ContainsFunc(distinct, isSame) {
+			distinct = append(distinct, p)
+		}
+	}
+	return distinct
 }
 
 func (w sentenceBuilder) build(tone Tone) Sentence {

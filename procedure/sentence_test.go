@@ -142,3 +142,10 @@ func TestTheOtherTasksOfOneStageAreNamedByIt(t *testing.T) {
 	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取社区意见", "0101"), at("会审", "CZ")}))
 	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取街道意见", "02"), at("听取街道意见", "03")}))
 }
+
+func TestAUnitWithTwoTasksIsNamedOnce(t *testing.T) {
+	t.Parallel()
+	office := Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: StreetOffice}
+	head := Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: StreetHead}
+	require.Equal(t, "梧桐里街道", sentenceBuilder{}.addHolders([]Pending{{Holder: office}, {Holder: head}}).build(ToneNormal).Text)
+}

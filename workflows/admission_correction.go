@@ -22,8 +22,17 @@ func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 	if c.run.listed && changes(admission.ListedFields...) {
 		side.correctListedItem()
 	}
-	if c.run.listed && (changes(admission.ListedFields...) || changes("fen")) {
+	told := c.run.listed && (changes(admission.ListedFields...) || changes("fen"))
+	if told {
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
+	}
+	wasHeard := c.rounds[admission.CommunityHearing.Name] > 0
+	if wasHeard && changes(admission.AssessedFields...) && side.usesNewPath("admission-tells-heard") {
+		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正"
+		side.CopyTo(why, admission.StreetHearing.Seat, "")
+		if !told {
+			side.CopyTo(why, admission.CommunityHearing.Seat, "")
+		}
 	}
 	if changes("start") {
 		c.explainReplacement(admission.Funding)

@@ -44,6 +44,10 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 	if err != nil {
 		return a, err
 	}
+	if impact.evidence != "" && len(in.Files) == 0 {
+		missing := procedure.FieldError{Path: "files", Code: "attachment.required", Message: "这样更正会改变结果，请附上" + impact.evidence + "。"}
+		return a, &procedure.Error{Kind: procedure.Invalid, Code: missing.Code, Message: missing.Message, Fields: []procedure.FieldError{missing}}
+	}
 	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
 	impact.addTo(&a)
 	if len(impact.Confirmers) > 0 { // the form does not change yet

@@ -22,6 +22,8 @@ type impact struct {
 	form        json.RawMessage // the same with all that is derived from them
 	amended     procedure.Amended
 	noticeTexts map[string]procedure.NoticeRecord
+	steps       []string // see CorrectionPreview
+	evidence    string   // see procedure.Consequence
 	persons     []procedure.PersonSeen
 	displays    []string            // the titles of the notices that are displayed again
 	warnings    []procedure.Finding // that the wrong values did not raise
@@ -41,6 +43,7 @@ type assessment struct {
 	failures []failure
 	// section has the stages to which a running case can go back; nil: it cannot go back.
 	section []string
+	risk    string // see procedure.Sequel
 }
 
 // variant is the record of a case up to one event, and its form there.
@@ -97,6 +100,10 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	}
 	if err := a.planRework(consequences); err != nil {
 		return impact{}, err
+	}
+	a.describeSteps(consequences)
+	for _, c := range consequences {
+		a.evidence = cmp.Or(a.evidence, c.Evidence)
 	}
 	a.retractNotices()
 	a.Entries = append(a.affectedEntries(), a.Entries...)
@@ -293,7 +300,10 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	if err != nil {
 		return nil, err
 	}
-	a.Letters, a.Lanes, a.Entries = s.Letters, s.Lanes, s.Withdrawn
+	a.Letters, a.Lanes, a.Entries, a.risk = s.Letters, s.Lanes, s.Withdrawn, s.Risk
+	if s.Risk != "" {
+		a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: "correction.lapses", Message: s.Risk})
+	}
 	a.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return s.Retracted }
 	if a.Case.State.Open() {
 		a.section = s.Section
@@ -351,6 +361,31 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 		}
 	}
 	return nil
+}
+
+// describeSteps names the steps that going back adds or drops.
+func (a *assessment) describeSteps(consequences []procedure.Consequence) {
+	if a.Rework == nil {
+		return
+	}
+	for _, c := range consequences {
+		if c.Steps != "" {
+			a.steps = record.AppendOnce(a.steps, c.Steps)
+		}
+	}
+	for _, line := range a.Rework.Lines {
+		stage, isStage := a.proc.Stage(line)
+		switch {
+		case !isStage:
+		case a.progress.HasEntered(line):
+			a.steps = record.AppendOnce(a.steps, "不再办理「"+stage.Title+"」")
+		default:
+			a.steps = record.AppendOnce(a.steps, "补办「"+stage.Title+"」")
+		}
+	}
+	if len(a.displays) > 0 {
+		a.steps = append(a.steps, "重新公示")
+	}
 }
 
 // affectedEntries returns the case's register entries that stand and have a corrected field, ready to be written again.

@@ -11,7 +11,7 @@ import (
 // findConfirmers returns who must confirm the correction: those who have reviewed the wrong values and are not asked again anyway,
 // and the posts that the procedure names. If there are none but somebody has relied on the values, it is the superior.
 func (a *assessment) findConfirmers(ctx context.Context, consequences []procedure.Consequence) ([]procedure.Confirmer, error) {
-	wanted, err := a.findReviewers()
+	wanted, err := a.findReviewers(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -62,10 +62,11 @@ func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 	return tasks
 }
 
-// findReviewers returns the posts that have approved a wrong value, without those whose stage is asked again.
-func (a *assessment) findReviewers() (reviewers []procedure.Confirmer, err error) {
+// findReviewers returns the posts that have approved a wrong value, without those whose stage is asked again. A confirmer reads all
+// that changes, so a reviewer from whom some of that is hidden is replaced by the post above.
+func (a *assessment) findReviewers(ctx context.Context) (reviewers []procedure.Confirmer, err error) {
 	for _, slip := range a.weightySlips() {
-		for _, t := range a.tasksAnsweredAfter(slip.entry) {
+		for _, t := range a.sinceDecision(a.tasksAnsweredAfter(slip.entry), slip.field) {
 			stage, _ := a.proc.Stage(t.Stage)
 			option, _ := stage.Option(t.Answer)
 			if !stage.IsReviewOf(slip.field) || option.IsRefusal() || a.Rework != nil && slices.Contains(a.Rework.Stages, t.Stage) {
@@ -79,12 +80,44 @@ func (a *assessment) findReviewers() (reviewers []procedure.Confirmer, err error
 			if slices.Contains(a.section, t.Stage) {
 				reviewer.Review = t.Stage
 			}
-			if !slices.Contains(hidden, slip.field) {
-				reviewers = append(reviewers, reviewer)
+			if slices.Contains(hidden, slip.field) {
+				continue
 			}
+			if reviewer, err = a.keepPrivate(ctx, reviewer, t); err != nil {
+				return nil, err
+			}
+			reviewers = append(reviewers, reviewer)
 		}
 	}
 	return reviewers, nil
+}
+
+// sinceDecision returns the answered tasks from the last one on that has decided on a field. It supersedes the reviews that prepared it.
+func (a *assessment) sinceDecision(tasks []record.Task, field string) []record.Task {
+	for i, t := range slices.Backward(tasks) {
+		stage, _ := a.proc.Stage(t.Stage)
+		option, _ := stage.Option(t.Answer)
+		if stage.Decides && stage.IsReviewOf(field) && !option.IsRefusal() {
+			return tasks[i:]
+		}
+	}
+	return tasks
+}
+
+// keepPrivate returns the reviewer who has answered t, or the post above it if the correction changes a field that it may not read.
+func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirmer, t record.Task) (procedure.Confirmer, error) {
+	var stages []string
+	for _, held := range a.Loaded.Tasks {
+		if held.Added == "" && held.Post().IsSame(reviewer.Holder) {
+			stages = append(stages, held.Stage)
+		}
+	}
+	hidden, err := a.proc.Hidden(stages)
+	if err != nil || !slices.ContainsFunc(a.Fields, func(field string) bool { return slices.Contains(hidden, field) }) {
+		return reviewer, err
+	}
+	above, err := a.findAbove(ctx, reviewer.Holder, t.Stage)
+	return procedure.Confirmer{Holder: above, Why: "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认"}, err
 }
 
 // whySuperiorConfirms returns why the correction needs a second person even without reviewers, or "".
@@ -93,6 +126,8 @@ func (a *assessment) whySuperiorConfirms() string {
 	switch {
 	case !a.Case.State.Open():
 		return "办件已经结束"
+	case a.risk != "":
+		return a.risk
 	case a.Rework != nil:
 		return "更正以后有的环节要重新办理"
 	case len(a.Correction.Notices) > 0:

@@ -41,6 +41,7 @@ type CorrectionRecord struct {
 	Changes     []procedure.ChangedValue `json:"changes" doc:"without the fields that are hidden from the session"`
 	Attachments []record.Attachment      `json:"attachments,omitempty"`
 	MayWithdraw bool                     `json:"may_withdraw,omitempty"`
+	Follows     *CorrectionPreview       `json:"follows,omitempty" doc:"what follows from it; only for those who are asked to confirm it"`
 }
 
 // CorrectionPreview is what would follow from a correction.
@@ -51,6 +52,8 @@ type CorrectionPreview struct {
 	Confirmers []procedure.Confirmer     `json:"confirmers" doc:"none: it takes effect at once"`
 	GoesBack   bool                      `json:"goes_back" doc:"the path changes; the other tasks wait until it is confirmed"`
 	Again      []StageRef                `json:"again" doc:"the stages that are asked again, if the new path has them"`
+	Steps      []string                  `json:"steps,omitempty" doc:"the steps that are added or dropped, in words"`
+	Evidence   string                    `json:"evidence,omitempty" doc:"the paper that must be attached"`
 	Notices    []CorrectionNoticePreview `json:"notices"`
 	Reissued   []string                  `json:"reissued" doc:"the titles of the registers, letters and displays that are written anew"`
 	// AffectsResult: see procedure.Correction.
@@ -84,9 +87,16 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	}
 	if p := m.Case.Correction; p != nil {
 		proposal := past.stored[p.Seq-1]
+		if m.isConfirming() {
+			past.hidden = withoutCorrected(past.hidden, proposal)
+		}
 		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal), proposal))
 		_, no := m.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
+		if view.Pending.Follows, err = s.previewForConfirmer(ctx, past, proposal); err != nil {
+			return nil, err
+		}
+		proposal.Files = slices.Concat(proposal.Files, past.addedFiles(proposal))
 		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, past.hidden)
 	}
 	return &view, err
@@ -174,23 +184,41 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 	if err != nil {
 		return nil, err
 	}
-	preview := CorrectionPreview{
-		Findings: []procedure.Finding{}, Changes: []procedure.ChangedValue{}, Confirmers: []procedure.Confirmer{}, Again: []StageRef{},
-		Notices: []CorrectionNoticePreview{}, Reissued: []string{},
-	}
-	impact, err := s.assessRequest(ctx, m, in)
-	if no := procedure.AsError(err); no != nil {
-		preview.Findings = refusalAsFindings(no)
-		return &preview, nil
-	}
-	if err != nil {
-		return nil, err
-	}
 	hidden, err := m.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
-	current, err := s.Reader.CaseForm(ctx, number)
+	impact, err := s.assessRequest(ctx, m, in)
+	if err != nil {
+		return previewRefusal(err)
+	}
+	return s.previewImpact(ctx, m, impact, hidden)
+}
+
+// newPreview returns a preview whose lists are empty, and not nil.
+func newPreview() CorrectionPreview {
+	return CorrectionPreview{
+		Findings: []procedure.Finding{}, Changes: []procedure.ChangedValue{}, Confirmers: []procedure.Confirmer{}, Again: []StageRef{},
+		Notices: []CorrectionNoticePreview{}, Reissued: []string{},
+	}
+}
+
+// previewRefusal returns the preview of a correction that is refused with err, or err if that is no refusal.
+func previewRefusal(err error) (*CorrectionPreview, error) {
+	no := procedure.AsError(err)
+	if no == nil {
+		return nil, err
+	}
+	preview := newPreview()
+	preview.Findings = refusalAsFindings(no)
+	return &preview, nil
+}
+
+// previewImpact describes an assessment, without the hidden fields.
+func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hidden []string) (*CorrectionPreview, error) {
+	preview := newPreview()
+	preview.Steps, preview.Evidence = impact.steps, impact.evidence
+	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return nil, err
 	}

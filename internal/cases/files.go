@@ -74,6 +74,9 @@ func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) erro
 		}
 		return procedure.ErrNotFound
 	}
+	if toConfirm, err := s.isFileToConfirm(ctx, m, a); toConfirm || err != nil {
+		return err
+	}
 	hidden, err := m.hiddenFields()
 	if err != nil {
 		return err

@@ -114,6 +114,9 @@ func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
 		return "", ""
 	}
+	if t.Stage == procedure.ConfirmationStage {
+		return "这次更正改动的保密内容，接手的人也能看到。", "保密栏目的改动不随待办交给对方。"
+	}
 	named, _ := m.proc.Fields()
 	note := func(except []string) string {
 		var titles []string

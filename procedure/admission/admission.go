@@ -79,7 +79,7 @@ var (
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
 	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
-		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: assessedFields,
+		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: AssessedFields,
 		Clock: DecisionClock, Within: workdaySpan(DecisionPeriod), RemindDays: 5, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "建议准入", Effect: procedure.Forward, Then: []string{"decision"}},

@@ -9,8 +9,8 @@ import (
 // ListedFields are the fields of the form that the district's list shows, apart from the communities.
 var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
 
-// assessedFields are the fields that the departments of the joint review weigh.
-var assessedFields = []string{"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen",
+// AssessedFields are the fields that the streets, the communities and the joint review weigh.
+var AssessedFields = []string{"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen",
 	"payer", "training", "systems", "demands", "impact", "exit", "new_facts"}
 
 // corrections returns what follows when a value of an application is corrected. All up to the funding is one section. Later, the

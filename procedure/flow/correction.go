@@ -22,8 +22,34 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		if f.Type == procedure.FieldPhone || f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther) {
 			rules.Clerical = append(rules.Clerical, f.Name)
 		}
+		if f.Lists != "" {
+			rules.Names = append(rules.Names, i.Definition.listedPersonPaths(f)...)
+		}
 	}
 	return rules
+}
+
+// listedPersonPaths returns the paths of the name and the identity number of the person whom a table lists: in the form, and in its rows.
+func (d *Definition) listedPersonPaths(table Field) []string {
+	paths := withNameField(d.Form, table.Lists)
+	for _, column := range table.Columns {
+		if column.Type == procedure.FieldID {
+			inTable := func(name string) string { return table.Name + "." + name }
+			paths = append(paths, procedure.Map(withNameField(table.Columns, column.Name), inTable)...)
+		}
+	}
+	return paths
+}
+
+// withNameField returns the field of an identity number, and that of its holder's name: the nearest text field before it, if any.
+func withNameField(fields []Field, number string) []string {
+	at := slices.IndexFunc(fields, func(f Field) bool { return f.Name == number })
+	for _, f := range slices.Backward(fields[:max(at, 0)]) {
+		if f.Type == procedure.FieldText {
+			return []string{number, f.Name}
+		}
+	}
+	return []string{number}
 }
 
 // reviewedAmounts returns the money fields, and the tables that have any, if the stage s consents but cannot refuse. It returns nil for
@@ -82,7 +108,7 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if len(c.rework.Stages)+len(c.rework.Notices)+len(c.rework.Lines) > 0 {
 		s.Rework = &c.rework
 	}
-	s.Lanes = c.correctedLanes()
+	s.Lanes, s.Risk = c.correctedLanes(), c.describeLapse()
 	if s.Notices, err = c.redraftNotices(ctx); err != nil {
 		return s, err
 	}
@@ -93,6 +119,20 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		c.withdrawPapers(&s)
 	}
 	return s, nil
+}
+
+// describeLapse returns a warning if the correction moves the start or changes the period of a clock that ends the case, or "".
+func (c *tracer) describeLapse() string {
+	was, is := c.was.values, c.is.values
+	for _, k := range c.Definition.Clocks {
+		if k.Lapses == "" || c.Closing != nil {
+			continue
+		}
+		if differIn(was, is, k.From) || was.Period(k.Within).Length() != is.Period(k.Within).Length() {
+			return "「" + k.Title + "」要重新计算；算下来已经超期的，办件随即失效"
+		}
+	}
+	return ""
 }
 
 // storedForm is a stored form as values.

@@ -18,12 +18,12 @@ func (n Notice) Draft(name, host string, values Values) procedure.Posted {
 	return notice.Fill(func(name string) string { return values.Fill("{" + name + "}") })
 }
 
-// redraftNotices returns the published notices that print a corrected value.
+// redraftNotices returns the notices in force that print a corrected value.
 func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
 	d := c.Definition
 	for _, n := range c.Notices {
 		l := d.Line(n.What)
-		if l == nil || l.Show == nil || !n.Actor.IsSystem() {
+		if l == nil || l.Show == nil || !n.Actor.IsSystem() || c.isReplaced(n) {
 			continue
 		}
 		was, is, err := c.readBoth(ctx, n.Seq)
@@ -40,6 +40,13 @@ func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted,
 		}
 	}
 	return all, nil
+}
+
+// isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period replaces nothing.
+func (c *tracer) isReplaced(n procedure.PostedNotice) bool {
+	scope := c.Definition.Scope(n.What)
+	isLater := func(o procedure.PostedNotice) bool { return o.What == n.What && o.Seq > n.Seq && o.Actor.IsSystem() }
+	return scope.Units == "" && scope.Periods == "" && slices.ContainsFunc(c.Notices, isLater)
 }
 
 // findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names

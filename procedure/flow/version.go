@@ -11,7 +11,8 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	if slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.From != "" }) {
+	countsFromField := slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.From != "" })
+	if countsFromField || slices.ContainsFunc(d.Form, func(f Field) bool { return f.Lists != "" }) {
 		return 4
 	}
 	if d.usesExternalSystems() {

@@ -33,8 +33,10 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name},
 		},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{}},
-			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{},
+				Steps: "新增的社区补办「" + Voices.Title + "」"},
+			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
+				Steps: "补办或者不再办理「" + Publicity.Title + "」"},
 			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
 		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
@@ -45,7 +47,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	}
 	for _, change := range resultChanges() {
 		rules.Consequences = append(rules.Consequences,
-			procedure.Consequence{Trigger: change, Rework: &procedure.Rework{Stages: []string{Award.Name}}},
+			procedure.Consequence{Trigger: change, Rework: &procedure.Rework{Stages: []string{Award.Name}}, Evidence: "签了字的评分表或者开标记录"},
 			procedure.Consequence{Trigger: onlyWhen(change, isLetterOut), Confirmer: finance, Why: "通知书已经发出，更正会改变采购结果"})
 		rules.Finals = append(rules.Finals, procedure.Final{
 			Trigger: onlyWhen(change, isSigned),

@@ -56,7 +56,7 @@ func (c *Case) correctText() {
 	body := Object{"values": Object{field.Field: was + "（补）"}, "reason": "录入时漏了字。"}
 	var preview cases.CorrectionPreview
 	by.Post(path+"/preview", body).Into(&preview)
-	if preview.GoesBack {
+	if preview.GoesBack || preview.Evidence != "" {
 		return
 	}
 	r = by.Post(path, body)

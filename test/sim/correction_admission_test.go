@@ -98,14 +98,13 @@ func TestClericalChangesRepeatNoHearingAfterAStraightReturn(t *testing.T) {
 	})
 }
 
-func TestReviewersConfirmAnAmountAndTheFundingFollows(t *testing.T) {
+func TestTheMeetingConfirmsAnAmountAndTheFundingFollows(t *testing.T) {
 	admissionStory(t, func(_ *World, c *Case) {
 		admitUntil(c, "funding")
 		start := admissionFormOf(c).Start.AddDays(3)
 		right := Object{"fen": 960_050, "start": start}
 		roles := confirmingRoles(previewCorrection(c, applicantOf(c), right))
-		require.Subset(t, roles, []procedure.Role{procedure.AdmissionOffice, procedure.AdmissionMember, procedure.JointMeeting})
-		require.NotContains(t, roles, procedure.CommunityDirector)
+		require.Equal(t, []procedure.Role{procedure.JointMeeting}, roles)
 		correctAndConfirm(c, right)
 		require.Equal(t, []string{"funding"}, openStageNames(c))
 		require.Equal(t, "2 个社区，合计 19,201.00 元", openTask(c, "funding").Subject)

@@ -67,6 +67,7 @@ func TestACorrectedAmountAsksOnlyTheApprovalThatItAdds(t *testing.T) {
 		right := Object{"amount": 7000_00}
 		preview := previewCorrection(c, director, right)
 		require.True(t, preview.GoesBack)
+		require.Equal(t, []string{"补办「主任审批」"}, preview.Steps)
 		require.Equal(t, []procedure.Role{procedure.StreetOffice, procedure.StreetCounsel}, confirmingRoles(preview))
 		require.Equal(t, []string{"台账「补助」", "《受理告知书》"}, preview.Reissued)
 		correct(c, director, right).Must()

@@ -13,9 +13,14 @@ func previewCorrection(c *Case, by *Actor, values Object) (p cases.CorrectionPre
 	return p
 }
 
-// correct has by send the right values of some fields.
+// correct has by send the right values of some fields, with a file if one is required.
 func correct(c *Case, by *Actor, values Object) *Response {
-	r := by.Post("/cases/"+c.Number+"/corrections", Object{"values": values, "reason": "录入时写错了。"})
+	path, body := "/cases/"+c.Number+"/corrections", Object{"values": values, "reason": "录入时写错了。"}
+	r := by.Post(path, body)
+	if r.Says("attachment.required") {
+		body["files"] = []string{by.Attach()}
+		r = by.Post(path, body)
+	}
 	c.W.Observe()
 	return r
 }

@@ -44,6 +44,9 @@ func (s *slipRun) correctSlip() bool {
 	s.checkOthersRefused(path, body)
 	made := &madeCorrection{closed: !before.State.Open()}
 	by.Post(path+"/preview", body).Into(&made.preview)
+	if made.preview.Evidence != "" {
+		body["files"] = []string{by.Attach()}
+	}
 	r := by.Post(path, body)
 	s.refresh()
 	if r.OK() != made.preview.OK {

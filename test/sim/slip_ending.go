@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 )
 
 // ending is what a run has left behind, as people read it.
@@ -276,9 +277,21 @@ func correctionsOf(e caseEnding, id string) []cases.NoticeView {
 
 func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
 
+// withoutReplaced returns the notices of a case, without those that a line of its definition has published again.
+func withoutReplaced(e caseEnding) (inForce []cases.NoticeView) {
+	isBuiltIn := slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == e.Kind })
+	for i, n := range e.notices {
+		isRepeat := func(o cases.NoticeView) bool { return o.What == n.What && o.Title == n.Title }
+		if isBuiltIn || !slices.ContainsFunc(e.notices[i+1:], isRepeat) {
+			inForce = append(inForce, n)
+		}
+	}
+	return inForce
+}
+
 // compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.
 func (c comparison) compareNotices(want, got caseEnding) {
-	for _, n := range got.notices {
+	for _, n := range withoutReplaced(got) {
 		wrong := sentencesOf(n)
 		for _, clean := range want.notices {
 			if other := c.findMissing(sentencesOf(n), sentencesOf(clean)); len(other) < len(wrong) {
@@ -290,7 +303,7 @@ func (c comparison) compareNotices(want, got caseEnding) {
 			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice", n.Title, wrong[0])
 		}
 	}
-	for _, clean := range want.notices {
+	for _, clean := range withoutReplaced(want) {
 		missing := sentencesOf(clean)
 		for _, n := range got.notices {
 			other := c.findUncorrected(c.findMissing(sentencesOf(clean), sentencesOf(n)), correctionsOf(got, n.ID))

@@ -26,7 +26,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Clerical: []string{"voucher"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{},
+				Steps: "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示"},
 			{Trigger: procedure.Trigger{Fields: Procedure().Writable(""), Once: procedure.OncePassed(Review.Name)}, Confirmer: buyer, Why: reviewed},
 			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},

@@ -167,7 +167,7 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 				d.Parts = append(d.Parts, Part{Name: p.Name, Due: formatDay(p.Due), Sum: yuan(p.Fen)})
 			}
 		}
-		all = append(all, actDocument[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + textIf(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
+		all = append(all, actDocument[Contract]{Act: c.Act, id: awardID(all, c.Round, c.Place), title: "合同" + textIf(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
 	}
 	return all
 }

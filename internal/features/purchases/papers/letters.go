@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
@@ -40,8 +41,16 @@ func (s Source) defineAwardLetter() document.Kind {
 	})
 }
 
-// awardID returns the document id of an award letter or contract, from the purchase's round and the supplier's rank.
-func awardID(round, place int) string { return fmt.Sprintf("%d-%d", round, place) }
+// awardID returns the document id of an award letter or contract, from the purchase's round and the supplier's rank. If a rank is
+// awarded again, the earlier documents keep their ids and the new one gets a further number: 1-1, 1-1-2.
+func awardID[T any](earlier []actDocument[T], round, place int) string {
+	id := fmt.Sprintf("%d-%d", round, place)
+	isTaken := func(d actDocument[T]) bool { return d.id == id }
+	for n := 2; slices.ContainsFunc(earlier, isTaken); n++ {
+		id = fmt.Sprintf("%d-%d-%d", round, place, n)
+	}
+	return id
+}
 
 // awardLetters returns a letter for each award. Drafts are left out for a user who may not read the evaluation.
 func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
@@ -53,7 +62,7 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 			Term: formatServicePeriod(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
 			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: textIf(a.WinnerPays, yuan(a.AgencyFee))}
 		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
-		all = append(all, actDocument[AwardLetter]{Act: a.Act, id: awardID(a.Round, a.Place), title: title, data: d})
+		all = append(all, actDocument[AwardLetter]{Act: a.Act, id: awardID(all, a.Round, a.Place), title: title, data: d})
 	}
 	return all
 }

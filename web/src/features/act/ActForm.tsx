@@ -7,25 +7,26 @@ import { features } from "../../app/features";
 import { useToday } from "../../app/now";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
-import { CorrectLink } from "../../components/CorrectLink";
 import { Corrections } from "../../components/Corrections";
+import { CorrectLink } from "../../components/CorrectLink";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { type ActInput, type Happened, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
 import { confirmationStage } from "../../lib/stages";
+import { useIsProposalLoaded } from "../correct/api";
 import { PendingCorrection } from "../correct/PendingCorrection";
-import { CaseObjections } from "./CaseObjections";
+import { useUploadingPapers } from "../launch/uploading";
 import { ListPreview } from "../lists/ListPreview";
 import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
-import { useUploadingPapers } from "../launch/uploading";
 import { ActionFields } from "./ActionFields";
 import { AdmissionCondition } from "./AdmissionCondition";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
 import { CaseFacts, ChildResults } from "./CaseFacts";
+import { CaseObjections } from "./CaseObjections";
 import { CaseSummary } from "./CaseSummary";
 import { AnswerWarnings, CaseWarnings } from "./CaseWarnings";
 import { DisputedSelect } from "./DisputedSelect";
@@ -81,6 +82,9 @@ export function ActForm({
   const ownDraft = draftName(me.user.id, detail.case.number, offers[0]?.task, offers[0]?.action);
   const openDraft = ownDraft + (prepared?.at ?? "");
   const memory = useOpinionDraft(openDraft);
+  const proposal =
+    task?.stage === confirmationStage && offers[0]?.action === "answer" ? detail.case.correction?.seq : undefined;
+  const isUnread = !useIsProposalLoaded(detail.case.number, proposal) && proposal !== undefined;
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     const allowed = offers.filter((o) => o.allowed);
     const begun = allowed.find((o) => o.answer === memory.answer);
@@ -146,6 +150,9 @@ export function ActForm({
   );
 
   const submit = async () => {
+    if (isUnread) {
+      return;
+    }
     setTried(true);
     if (!chosen || missing[0]) {
       focusField(missing[0]?.field ?? "answers");
@@ -271,7 +278,7 @@ export function ActForm({
       </div>
       <div className="act-column">
         {isAnswer && <PendingCorrection detail={detail} />}
-        {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {isAnswer && !isUnread && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
         {chosen && !preparing && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (
@@ -351,7 +358,7 @@ export function ActForm({
             danger={chosen?.danger}
             htmlType="submit"
             loading={act.isPending}
-            disabled={uploading}
+            disabled={uploading || isUnread}
           >
             {chosen ? (preparing ? `交${task?.holder.role_name}签发` : chosen.label) : "请先选择办理结果"}
             {task?.for ? ` · 代 ${task.for}` : ""}

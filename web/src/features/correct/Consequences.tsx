@@ -40,7 +40,7 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
       </>
     );
   }
-  const again = preview.again.map((s) => s.title).join("、");
+  const again = [preview.again.map((s) => s.title).join("、"), ...(preview.steps ?? [])].filter(Boolean).join("；");
   return (
     <>
       <h3>更正以后</h3>

@@ -172,7 +172,12 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
         </div>
         <div className="field">
           <p className="field-label" id="correct-files">
-            附件<span className="muted">可不上传</span>
+            附件
+            {preview?.evidence ? (
+              <span className="must">必须上传{preview.evidence}</span>
+            ) : (
+              <span className="muted">可不上传</span>
+            )}
           </p>
           <Uploads value={files} onChange={setFiles} onBusy={setAttaching} labelledBy="correct-files" />
         </div>

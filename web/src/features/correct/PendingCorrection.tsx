@@ -9,6 +9,8 @@ import { moment } from "../../lib/dates";
 import { postTitle } from "../../lib/names";
 import { confirmationStage } from "../../lib/stages";
 import { useCorrections, useWithdrawal } from "./api";
+import { Consequences } from "./Consequences";
+import "./correct.css";
 
 /** The correction that waits for its confirmation, if the case has one: its values, its reason, and who is awaited. */
 export function PendingCorrection({ detail }: { detail: CaseDetail }) {
@@ -38,7 +40,8 @@ function Proposal({ detail }: { detail: CaseDetail }) {
         {({ pending }) =>
           pending && (
             <>
-              <ChangedValues changes={pending.changes} />
+              {!pending.follows?.ok && <ChangedValues changes={pending.changes} />}
+              {pending.follows && <Consequences preview={pending.follows} unchosen={[]} onChoose={() => {}} />}
               {pending.changes.length === 0 && <p>更正的是保密栏目：{correction?.titles.join("、")}。</p>}
               <p className="pre">原因：{pending.reason}</p>
               {pending.attachments && <FileList files={pending.attachments} />}

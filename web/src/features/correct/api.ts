@@ -12,12 +12,16 @@ export type CorrectableField = Schemas["CorrectableField"];
 export type CorrectionsView = Schemas["CorrectionsView"];
 export type Preview = Schemas["CorrectionPreview"];
 
-/** Loads the fields of a case that can be corrected, and its pending correction. */
-export function useCorrections(number: string) {
-  return useQuery({
+function correctionsQuery(number: string) {
+  return queryOptions({
     queryKey: keys.case(number, "corrections"),
     queryFn: () => data(api.GET("/api/v1/cases/{number}/corrections", { params: { path: { number } } })),
   });
+}
+
+/** Loads the fields of a case that can be corrected, and its pending correction. */
+export function useCorrections(number: string) {
+  return useQuery(correctionsQuery(number));
 }
 
 /** The query of what would follow from a correction. `values` is the JSON text of the right values. */
@@ -67,4 +71,10 @@ export function useWithdrawal(number: string) {
     onSuccess: answered,
     onSettled: () => refresh(client, [number]),
   });
+}
+
+/** Whether the correction that the event `proposal` has proposed is loaded, so that it can be confirmed. */
+export function useIsProposalLoaded(number: string, proposal: number | undefined) {
+  const query = useQuery({ ...correctionsQuery(number), enabled: proposal !== undefined });
+  return proposal !== undefined && query.data?.pending?.seq === proposal;
 }

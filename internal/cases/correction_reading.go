@@ -1,0 +1,65 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Whoever must confirm a correction reads the values that it changes and its files, even private ones, while that task is open.
+// The rest of a private field stays hidden.
+
+// isConfirming reports whether the user has an open task that decides on the pending correction of values.
+func (m Loaded) isConfirming() bool {
+	if p := m.Case.Correction; p == nil || p.Task != "" {
+		return false
+	}
+	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
+		isOpen := t.Stage == procedure.ConfirmationStage && t.Unfinished() && isDecidingTask(t)
+		return isOpen && m.holdsTask(t) && m.checkTaskRecusal(t) == nil
+	})
+}
+
+// withoutCorrected returns the hidden fields that a proposal does not change.
+func withoutCorrected(hidden []string, proposal procedure.Event) []string {
+	changed := correctedFieldsOf(proposal).Fields
+	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return slices.Contains(changed, field) })
+}
+
+// previewForConfirmer returns what follows now from the pending proposal, or nil if the user is not asked to confirm it.
+func (s *Service) previewForConfirmer(ctx context.Context, past casePast, proposal procedure.Event) (*CorrectionPreview, error) {
+	if !past.isConfirming() {
+		return nil, nil
+	}
+	impact, err := s.reassess(ctx, past, proposal, past.Case.Correction.By)
+	if err != nil {
+		return previewRefusal(err)
+	}
+	return s.previewImpact(ctx, past.Loaded, impact, past.hidden)
+}
+
+// addedFiles returns the ids of the files that a proposal adds to fields of the form.
+func (p casePast) addedFiles(proposal procedure.Event) (ids []string) {
+	former := p.proc.Attachments(p.form)
+	for _, paper := range p.proc.Attachments(proposal.Fields) {
+		if !slices.Contains(former, paper) {
+			ids = append(ids, paper.ID)
+		}
+	}
+	return ids
+}
+
+// isFileToConfirm reports whether a belongs to a correction that the user is asked to confirm.
+func (s *Service) isFileToConfirm(ctx context.Context, m Loaded, a record.Attachment) (bool, error) {
+	if !m.isConfirming() {
+		return false, nil
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return false, err
+	}
+	proposal := past.stored[m.Case.Correction.Seq-1]
+	return slices.Contains(proposal.Files, a.ID) || slices.Contains(past.addedFiles(proposal), a.ID), nil
+}

@@ -35,9 +35,12 @@ type Correction struct {
 	AffectsResult bool `json:"affects_result,omitempty"`
 }
 
-// EmitPapers calls emit for each event that follows CaseCorrected: the notices, the receipt, the register entries and the letters.
+// EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries and letters.
 // nextNoticeID returns the id that the next event has as a notice.
 func (c Correction) EmitPapers(now time.Time, nextNoticeID func() string, emit func(kind EventType, payload any)) {
+	for _, opinion := range c.Opinions {
+		emit(OpinionCorrected, opinion)
+	}
 	for _, n := range c.Notices {
 		n.Notice, n.From = nextNoticeID(), now
 		emit(NoticePosted, n)
@@ -60,7 +63,22 @@ type CorrectedFields struct {
 	// Since is the event that entered the first wrong value. The forms from that event on are restated: see Restate.
 	Since int64 `json:"since"`
 	// Ballot is the number of the ballot whose count sheets are entered again. Such a correction changes no field.
-	Ballot int `json:"ballot,omitempty"`
+	Ballot   int                `json:"ballot,omitempty"`
+	Opinions []CorrectedOpinion `json:"opinions,omitempty"`
+}
+
+// CorrectedOpinion names an answer whose opinion is corrected. It is the payload of OpinionCorrected, whose Note is the right text.
+type CorrectedOpinion struct {
+	Task   string `json:"task"`
+	Stage  string `json:"stage"`
+	Title  string `json:"title"`  // of the task
+	Answer int64  `json:"answer"` // the TaskAnswered event
+}
+
+// AsCorrectedOpinion returns the payload of an OpinionCorrected event, and whether e is one.
+func (e Event) AsCorrectedOpinion() (opinion CorrectedOpinion, is bool) {
+	is = e.Type == OpinionCorrected && json.Unmarshal(e.Data, &opinion) == nil // the store refuses an unreadable payload
+	return opinion, is
 }
 
 // Confirmer is a post that must confirm a correction.
@@ -69,6 +87,8 @@ type Confirmer struct {
 	Why    string `json:"why"` // Chinese: 审核过这些内容（联审）
 	// Review is the stage at which the post has reviewed the wrong value, if the case can go back to it.
 	Review string `json:"review,omitempty"`
+	// People is set only in a preview, so that no name reaches a workflow.
+	People []string `json:"people,omitempty" doc:"the names of those in the post who can confirm"`
 }
 
 // Rework says what is done again when a case goes back. All other answers and notices stand, if the new path still has them.
@@ -177,12 +197,27 @@ func (p Procedure) confirmation() Stage {
 	return stage
 }
 
-// checkCorrect refuses a correction while another one waits for its confirmation.
-func (d Snapshot) checkCorrect() *Error {
-	if p := d.Correction; p != nil {
-		return Conflictf("correction.pending", "%s提出的更正（%s）还在等确认。请等它有了结果，或者先撤回它。", p.By.Name, QuoteTitles(p.Titles))
+// checkCorrect refuses a correction while another one waits for its confirmation, unless it takes effect at once and repeats nothing.
+// a is nil before the assessment. An answer that waits has the whole form, and would undo any correction.
+func (d Snapshot) checkCorrect(a *Correction) *Error {
+	isImmediate := d.State.Open() && (a == nil || len(a.Confirmers) == 0 && a.Rework == nil)
+	if p := d.Correction; p == nil || isImmediate && p.Task == "" {
+		return nil
 	}
-	return nil
+	return d.errCorrectionPending()
+}
+
+// errCorrectionPending returns the refusal of whatever needs a confirmation while a correction waits for one. It names who is awaited.
+func (d Snapshot) errCorrectionPending() *Error {
+	var awaited []string
+	for _, t := range d.Tasks {
+		if t.Live && t.Stage.Name == ConfirmationStage {
+			awaited = append(awaited, t.Holder.Post())
+		}
+	}
+	p := d.Correction
+	return Conflictf("correction.pending", "%s提出的更正（%s）还在等%s确认。须经确认的更正一次只能办一项：请等它有了结果，或者先撤回它。",
+		p.By.Name, QuoteTitles(p.Titles), strings.Join(awaited, "、"))
 }
 
 // checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it.
@@ -254,6 +289,10 @@ func describeCorrection(e Event, p Corrected) string {
 		text += "按更正后的内容，当时的办理可能不同；办件已经结束，结果不变。"
 	}
 	return text
+}
+
+func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
+	return "「" + p.Title + "」的意见更正如下，办理结果不变。"
 }
 
 func describeAbandoned(e Event, p Abandoned) string {

@@ -64,6 +64,7 @@ const (
 	CorrectionProposed EventType = "correction.proposed" // it waits for its confirmation
 	CorrectionDropped  EventType = "correction.dropped"  // it was refused or withdrawn, or the case has ended early
 	CaseCorrected      EventType = "case.corrected"      // 更正
+	OpinionCorrected   EventType = "opinion.corrected"   // follows CaseCorrected for each opinion that it corrects
 
 	ObjectionRaised   EventType = "objection.raised"   // 提出异议
 	ObjectionAnswered EventType = "objection.answered" // 答复异议

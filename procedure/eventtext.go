@@ -86,6 +86,7 @@ var describers = map[EventType]describer{
 	CorrectionProposed: newDescriber("undo", describeProposal),
 	CorrectionDropped:  newDescriber("undo", describeAbandoned),
 	CaseCorrected:      newDescriber("undo", describeCorrection),
+	OpinionCorrected:   newDescriber("undo", describeCorrectedOpinion),
 
 	ObjectionRaised:   newDescriber("complain", describeObjection),
 	ObjectionAnswered: newDescriber("notice", describeReply),

@@ -14,7 +14,7 @@ func allTypes() []EventType {
 		ClockStopped, TaskOpened, TaskUnmanned, TaskRead, TaskReminded, TaskUrged, TaskMoved, TaskBlocked, TaskUnblocked,
 		TaskRedated, TaskAnswered, TaskReopened, TaskClosed, WaitOpened, WaitClosed, NoticePosted, NoticePlaced, ListPublished, ReceiptIssued,
 		ChildOpened, ChildRefused, ChildEnded, BallotCounted, RegisterEntered, ObjectionRaised, ObjectionAnswered, LetterIssued, CaseJoined, CaseMigrated, CallEnded,
-		CorrectionProposed, CorrectionDropped, CaseCorrected}
+		CorrectionProposed, CorrectionDropped, CaseCorrected, OpinionCorrected}
 }
 
 func TestEveryEventHasWords(t *testing.T) {

@@ -104,7 +104,7 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 	case ActAmend:
 		return d.checkAmend(c)
 	case ActCorrect:
-		return d.checkCorrect()
+		return d.checkCorrect(c.Correction)
 	case ActDropCorrection:
 		return d.checkDropCorrection(c.Actor)
 	case ActPause:

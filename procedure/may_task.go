@@ -113,7 +113,7 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 		return nil
 	}
 	if d.Correction != nil && c.Confirmer != nil {
-		return d.checkCorrect()
+		return d.errCorrectionPending()
 	}
 	if n := len(d.Objections.Unanswered); n > 0 && t.Stage.Name != ConfirmationStage {
 		return ObjectionsUnanswered(n)

@@ -18,8 +18,8 @@ func (e Event) CarriedForm() json.RawMessage {
 	return e.Fields
 }
 
-// Restate returns the events with every correction applied to the earlier forms and notices. It does not change its argument. If
-// the first event's Fields are the filed form (WithFiledForm), that is restated too.
+// Restate returns the events with every correction applied to the earlier forms, opinions and notices. It does not change its
+// argument. If the first event's Fields are the filed form (WithFiledForm), that is restated too.
 func Restate(events []Event) []Event {
 	if !slices.ContainsFunc(events, func(e Event) bool { return e.Type == CaseCorrected }) {
 		return events
@@ -33,6 +33,8 @@ func Restate(events []Event) []Event {
 		case e.Type == CaseCorrected:
 			restateForms(forms, counts, *e)
 			forms = append(forms, e)
+		case e.Type == OpinionCorrected:
+			restateOpinion(events[:i], *e)
 		case e.Type == BallotCounted:
 			counts = append(counts, e)
 		case e.CarriedForm() != nil, e.Type == CaseStarted && len(e.Fields) > 0:
@@ -75,6 +77,14 @@ func restateForms(forms, counts []*Event, correction Event) {
 		if e.Seq >= p.Since {
 			e.Fields = patch.Merge(e.Fields)
 		}
+	}
+}
+
+// restateOpinion gives the answer that e names its corrected opinion. It changes earlier in place.
+func restateOpinion(earlier []Event, e Event) {
+	opinion, _ := e.AsCorrectedOpinion()
+	if i := slices.IndexFunc(earlier, func(o Event) bool { return o.Seq == opinion.Answer }); i >= 0 {
+		earlier[i].Note = e.Note
 	}
 }
 

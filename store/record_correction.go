@@ -41,6 +41,14 @@ func completeCorrection(tx *gorm.DB, e *procedure.Event) error {
 	return err
 }
 
+// completeCorrectedOpinion copies the right text of an opinion from its command into its event.
+func completeCorrectedOpinion(tx *gorm.DB, e *procedure.Event) error {
+	opinion, _ := e.AsCorrectedOpinion() // the fold refuses an unreadable one
+	c, err := commandOf(tx, *e)
+	e.Note = c.Opinions[opinion.Answer]
+	return err
+}
+
 // completeCorrectionNotice copies the text of the correction notice n, which may name people, from its command into its event.
 func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, n procedure.Posted) error {
 	c, err := commandOf(tx, *e)
@@ -127,11 +135,25 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 	if len(e.Fields) == 0 {
 		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
 	}
-	f.c.Correction = nil
+	if p.Proposal != 0 { // any other has overtaken the pending one
+		f.c.Correction = nil
+	}
 	if !f.c.State.Open() {
 		f.c.ResultNote = "办结以后有过更正：结果是办结时的记录，其中的内容以更正后的为准。"
 	}
 	return f.applyNewForm(e, p.Amends)
+}
+
+func foldOpinionCorrected(f *fold, e procedure.Event, p procedure.CorrectedOpinion) error {
+	t, err := f.tasks.edit(p.Task) // editTask would move it behind later tasks
+	if err != nil {
+		return err
+	}
+	if t == nil {
+		return errUnknownReference(e, "待办", p.Task)
+	}
+	t.Opinion = e.Note
+	return nil
 }
 
 // markCorrected notes in the notice that n corrects, if any, that n does.

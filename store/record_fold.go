@@ -119,6 +119,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.CorrectionProposed: withPayload(foldCorrectionProposed),
 	procedure.CorrectionDropped:  withPayload(foldCorrectionDropped),
 	procedure.CaseCorrected:      withPayload(foldCaseCorrected),
+	procedure.OpinionCorrected:   withPayload(foldOpinionCorrected),
 
 	// Objections are read from the record itself.
 	procedure.ObjectionRaised:   func(*fold, procedure.Event) error { return nil },

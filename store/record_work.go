@@ -28,6 +28,8 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 				err = completeProposedDay(tx, e)
 			case e.Type == procedure.CaseCorrected:
 				err = completeCorrection(tx, e)
+			case e.Type == procedure.OpinionCorrected:
+				err = completeCorrectedOpinion(tx, e)
 			case !e.Actor.IsSystem():
 			case e.Type == procedure.ListPublished:
 				err = s.completeListEntry(tx, e, p.list[:i])
@@ -81,7 +83,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if !found {
 		return err
 	}
-	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected)
+	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected, procedure.OpinionCorrected)
 	if err != nil {
 		return err
 	}

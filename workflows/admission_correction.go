@@ -19,10 +19,12 @@ func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 	changes := func(fields ...string) bool {
 		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
 	}
-	if c.run.listed && changes(admission.ListedFields...) {
+	isDecision := func(o procedure.CorrectedOpinion) bool { return o.Stage == admission.Decision.Name } // the list has its conditions
+	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
+	if c.run.listed && changesItem {
 		side.correctListedItem()
 	}
-	told := c.run.listed && (changes(admission.ListedFields...) || changes("fen"))
+	told := c.run.listed && (changesItem || changes("fen"))
 	if told {
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
 	}

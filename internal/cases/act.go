@@ -22,6 +22,7 @@ type input struct {
 	persons         []procedure.PersonSeen
 	warnings        []procedure.Finding               // stored with the command
 	noticeTexts     map[string]procedure.NoticeRecord // of a correction
+	opinions        map[int64]string                  // of a correction: see record.Command
 	fields          json.RawMessage
 	form            json.RawMessage // as typed; stored only in a draft
 	assessed        bool            // fields is the whole form of a correction, which the user may not read

@@ -14,12 +14,13 @@ import (
 
 // This file proposes, confirms and withdraws corrections (更正). correction_assess.go finds what follows from one.
 
-// CorrectionRequest is a request to correct values of a case's form.
+// CorrectionRequest is a request to correct values of a case's form, and opinions.
 type CorrectionRequest struct {
-	Values json.RawMessage `json:"values,omitempty" doc:"the right value of each field to correct; null clears a field"`
-	Ballot int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"instead of values: the ballot whose count sheets two people enter again"`
-	Reason string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"required, except for a preview"`
-	Files  []string        `json:"files,omitempty" maxItems:"50"`
+	Values   json.RawMessage `json:"values,omitempty" doc:"the right value of each field to correct; null clears a field"`
+	Opinions []RightOpinion  `json:"opinions,omitempty" maxItems:"50" doc:"the opinions to correct; their answers stand"`
+	Ballot   int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"instead of values: the ballot whose count sheets two people enter again"`
+	Reason   string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"required, except for a preview"`
+	Files    []string        `json:"files,omitempty" maxItems:"50"`
 }
 
 // Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it has been confirmed.
@@ -63,39 +64,59 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 // addTo puts the assessment and the corrected form into a prepared command.
 func (i impact) addTo(a *Prepared) {
 	a.Command.Correction, a.Command.Amended = &i.Correction, &i.amended
-	a.Input.assessed = true
+	a.Input.assessed, a.Input.opinions = true, i.opinions
 	a.Input.fields, a.Input.noticeTexts, a.Input.persons = i.form, i.noticeTexts, i.persons
 }
 
 // assessRequest checks that the user may correct these values now, and returns what follows from that.
 func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequest) (impact, error) {
-	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
+	snapshot := m.withSnapshot().snapshot
+	if no := snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		return impact{}, no
 	}
 	past, err := s.loadPast(ctx, m)
 	if err != nil {
 		return impact{}, err
 	}
+	assess := s.assessValuesRequest
 	if in.Ballot != 0 {
-		return s.assessRecountRequest(ctx, past, in)
+		assess = s.assessRecountRequest
+	}
+	found, err := assess(ctx, past, in)
+	if err != nil {
+		return impact{}, err
+	}
+	if no := snapshot.May(procedure.Command{Action: procedure.ActCorrect, Correction: &found.Correction}); no != nil {
+		return impact{}, no
+	}
+	return found, nil
+}
+
+// assessValuesRequest checks that the user may correct the values and opinions of a request, and returns what follows from that.
+func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
+	if len(in.Values) == 0 {
+		in.Values = json.RawMessage("{}")
 	}
 	if err := past.requireReadable(in.Values); err != nil {
 		return impact{}, err
 	}
-	wanted, outOfBounds, err := m.proc.WithValues(past.form, in.Values)
+	wanted, outOfBounds, err := past.proc.WithValues(past.form, in.Values)
 	if err != nil {
 		return impact{}, err
 	}
 	if len(outOfBounds) > 0 {
 		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
 	}
-	slips, err := past.findSlips(wanted)
+	slips, err := past.findSlips(wanted, in.Opinions)
 	if err != nil {
 		return impact{}, err
 	}
+	if len(slips) == 0 {
+		return impact{}, procedure.Invalidf("correction.unchanged", "还没有更改任何内容。")
+	}
 	var by procedure.Actor
 	for _, slip := range slips {
-		actor, no := m.correctorOf(slip.entry, slip.field)
+		actor, no := past.correctorOf(slip.entry, past.slipTitle(slip))
 		if no != nil {
 			return impact{}, no
 		}
@@ -158,13 +179,24 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	if ballot := correctedFieldsOf(proposal).Ballot; ballot != 0 {
 		return s.assessRecount(ctx, past, ballot, by)
 	}
-	wanted := procedure.NewPatch(procedure.FormBefore(past.events, proposal.Seq), proposal.Fields).Merge(past.form)
-	if procedure.IsSameJSON(wanted, past.form) {
-		return impact{}, procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
-	}
-	slips, err := past.findSlips(wanted)
+	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	if err != nil {
 		return impact{}, err
+	}
+	var opinions []RightOpinion
+	for _, e := range past.answersWithOpinions() { // an answer that has been taken back since needs no correction
+		if text, has := proposed.Opinions[e.Seq]; has {
+			opinions = append(opinions, RightOpinion{Task: e.task.ID, Text: text})
+		}
+	}
+	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.
+	wanted := procedure.NewPatch(procedure.FormBefore(past.stored, proposal.Seq), proposal.Fields).Merge(past.form)
+	slips, err := past.findSlips(wanted, opinions)
+	if err != nil {
+		return impact{}, err
+	}
+	if len(slips) == 0 {
+		return impact{}, procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
 	}
 	return s.assess(ctx, past, slips, wanted, by)
 }

@@ -17,16 +17,18 @@ import (
 // impact is what follows from a correction.
 type impact struct {
 	procedure.Correction
-	by          procedure.Actor
-	wanted      json.RawMessage // the form with the values that the user has corrected
-	form        json.RawMessage // the same with all that is derived from them
-	amended     procedure.Amended
-	noticeTexts map[string]procedure.NoticeRecord
-	steps       []string // see CorrectionPreview
-	evidence    string   // see procedure.Consequence
-	persons     []procedure.PersonSeen
-	displays    []string            // the titles of the notices that are displayed again
-	warnings    []procedure.Finding // that the wrong values did not raise
+	by             procedure.Actor
+	wanted         json.RawMessage // the form with the values that the user has corrected
+	form           json.RawMessage // the same with all that is derived from them
+	amended        procedure.Amended
+	noticeTexts    map[string]procedure.NoticeRecord
+	opinions       map[int64]string // the right ones, by the event of their answer
+	opinionChanges []procedure.ChangedValue
+	steps          []string // see CorrectionPreview
+	evidence       string   // see procedure.Consequence
+	persons        []procedure.PersonSeen
+	displays       []string            // the titles of the notices that are displayed again
+	warnings       []procedure.Finding // that the wrong values did not raise
 }
 
 // assessment is the state of one run through the record.
@@ -69,8 +71,9 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	a.noticeTexts = map[string]procedure.NoticeRecord{}
 	a.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
 	for _, slip := range slips {
-		a.Titles = record.AppendOnce(a.Titles, past.fieldTitle(slip.field))
+		a.Titles = record.AppendOnce(a.Titles, past.slipTitle(slip))
 	}
+	a.noteOpinions()
 	if no := rules.FindFinal(a.patch.Members(), nil, past.progress); no != nil {
 		return impact{}, no
 	}
@@ -79,7 +82,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	}
 	a.impact.form, past.progress.Corrected = a.is.form, a.is.form
 	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
-	if i := slices.IndexFunc(slips, func(s slip) bool { return !slices.Contains(a.Fields, s.field) }); i >= 0 {
+	if i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(a.Fields, s.field) }); i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
 	}
 	facts, err := a.compareFacts(ctx)
@@ -117,8 +120,9 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 	for i, e := range a.events {
 		var err error
 		corrected := e
+		corrected.Note = cmp.Or(a.opinions[e.Seq], e.Note)
 		switch {
-		case e.Type == procedure.CaseCorrected: // the earlier events are restated
+		case e.Type == procedure.CaseCorrected, e.Type == procedure.OpinionCorrected: // the earlier events are restated
 			continue
 		case len(entries) > 0 && entries[0].Seq == e.Seq:
 			err = a.assessEntry(ctx, entries[0])
@@ -179,7 +183,7 @@ func (v *variant) advance(number string, form json.RawMessage) {
 func (a *assessment) noteFindings(found []procedure.Finding) error {
 	found = maskFindings(found, a.hidden)
 	blocking := slices.IndexFunc(found, IsBlocking)
-	if blocking >= 0 && slices.ContainsFunc(a.slips, func(s slip) bool { return s.entry.Seq == a.current.Seq }) {
+	if blocking >= 0 && slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
 		return blockedFilingError(procedure.Check{Findings: found})
 	}
 	if blocking >= 0 {
@@ -316,7 +320,7 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
 	}
 	for _, slip := range a.slips {
-		if unit := slip.entry.task.Set.Unit; unit != "" {
+		if unit := slip.entry.task.Set.Unit; unit != "" && !slip.isOpinion() {
 			a.Units = record.AppendOnce(a.Units, unit)
 		}
 	}

@@ -134,12 +134,38 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "改动了已经公布的内容"
 	case len(a.Letters) > 0:
 		return "改动了已经出具的文书"
+	case slices.ContainsFunc(slips, a.isToldToResident):
+		return "改动了已经告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !isStaff(s.entry.Actor) }):
 		return "改动的不是本岗位自己填写的内容"
 	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.reliesOnForm) }):
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
+}
+
+// isToldToResident reports whether s is in an opinion that a resident reads.
+func (a *assessment) isToldToResident(s slip) bool {
+	option, _ := procedure.Stage{Options: s.entry.task.Options}.Option(s.entry.task.Answer)
+	return s.isOpinion() && option.Told
+}
+
+// nameConfirmers returns the confirmers, each with the people in its post who can confirm.
+func (a *assessment) nameConfirmers(ctx context.Context) ([]procedure.Confirmer, error) {
+	seating, named := a.seatingOfConfirmers(), []procedure.Confirmer{}
+	for _, c := range a.Confirmers {
+		people, err := a.People.Incumbents(ctx, c.Holder, seating.Day)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range people {
+			if seating.Recusal.Reason(p, c.Holder.Unit) == "" {
+				c.People = append(c.People, p.Name)
+			}
+		}
+		named = append(named, c)
+	}
+	return named, nil
 }
 
 // reliesOnForm reports whether the answer to t may rest on the form. An opinion does not, if its stage declares that it reviews nothing.

@@ -103,21 +103,30 @@ func (m Loaded) findTask(id string) record.Task {
 	return record.Task{}
 }
 
-// slip is a wrong value, with the entry that brought it.
+// slip is a wrong value or opinion, with the entry that brought it.
 type slip struct {
-	field string
-	entry entry
+	field   string // empty for an opinion
+	entry   entry
+	opinion string // the right one
 }
 
-// findSlips returns the entry of each value that the form wanted corrects. It refuses a value that nobody has typed, with the
-// remedy of its point of no return if it has one.
-func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
-	edits := procedure.NewPatch(p.form, wanted).Edits()
-	if len(edits) == 0 {
-		return nil, procedure.Invalidf("correction.unchanged", "还没有更改任何内容。")
+func (s slip) isOpinion() bool { return s.field == "" }
+
+func (m Loaded) slipTitle(s slip) string {
+	if s.isOpinion() {
+		return s.entry.opinionTitle()
 	}
-	var slips []slip
-	for _, edit := range edits {
+	return m.fieldTitle(s.field)
+}
+
+// findSlips returns the entry of each value that the form wanted corrects, and of each of the opinions that differs. It
+// refuses a value that nobody has typed, with the remedy of its point of no return if it has one.
+func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion) ([]slip, error) {
+	slips, err := p.findOpinionSlips(opinions)
+	if err != nil {
+		return nil, err
+	}
+	for _, edit := range procedure.NewPatch(p.form, wanted).Edits() {
 		first := len(p.entries) - 1
 		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) {
 			first--
@@ -128,7 +137,7 @@ func (p casePast) findSlips(wanted json.RawMessage) ([]slip, error) {
 			progress.Corrected = wanted
 			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress), p.errNotEntered(edit.Field()))
 		}
-		slips = append(slips, slip{edit.Field(), p.entries[first+i]})
+		slips = append(slips, slip{field: edit.Field(), entry: p.entries[first+i]})
 	}
 	return slips, nil
 }
@@ -178,8 +187,9 @@ func isStaff(a procedure.Actor) bool {
 	return !a.IsSystem() && a.Role != procedure.Resident && a.Role != procedure.Service
 }
 
-// correctorOf returns the actor as which the user corrects a field of an entry, or the refusal. The recusal of its stage applies.
-func (m Loaded) correctorOf(e entry, field string) (procedure.Actor, *procedure.Error) {
+// correctorOf returns the actor as which the user corrects what an entry has under a title, or the refusal. The recusal of its stage
+// applies.
+func (m Loaded) correctorOf(e entry, title string) (procedure.Actor, *procedure.Error) {
 	if by, applicant := m.applicantActor(); applicant && e.task.ID == "" && isStaff(by) {
 		return by, nil
 	}
@@ -194,5 +204,5 @@ func (m Loaded) correctorOf(e entry, field string) (procedure.Actor, *procedure.
 		who = owners[0].Post()
 	}
 	return procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "correction.not_yours",
-		"「%s」是在「%s」时填写的，须由%s更正。可以把正确的内容告诉对方。", m.fieldTitle(field), e.title(), who)
+		"「%s」是在「%s」时填写的，须由%s更正。可以把正确的内容告诉对方。", title, e.title(), who)
 }

@@ -25,7 +25,7 @@ type Recounts interface {
 // assessRecountRequest checks that the user may have the ballot of a request counted again, and returns what follows from that.
 func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
 	recounts := s.extension(past.proc).Recounts
-	if recounts == nil || len(in.Values) > 0 {
+	if recounts == nil || len(in.Values) > 0 || len(in.Opinions) > 0 {
 		return impact{}, procedure.Invalidf("correction.ballot", "只有选举和罢免的计票单可以这样更正，并且不能同时更正别的栏目。")
 	}
 	by, err := recounts.RecountProposer(ctx, past.Case)

@@ -16,10 +16,11 @@ import (
 
 // CorrectionsView is what can be corrected in a case, and what has been.
 type CorrectionsView struct {
-	Fields  []CorrectableField `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
-	WhyNot  string             `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
-	Pending *CorrectionRecord  `json:"pending,omitempty"`
-	Made    []CorrectionRecord `json:"made" doc:"oldest first"`
+	Fields   []CorrectableField   `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
+	Opinions []CorrectableOpinion `json:"opinions" doc:"those that the session may correct, oldest first"`
+	WhyNot   string               `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
+	Pending  *CorrectionRecord    `json:"pending,omitempty"`
+	Made     []CorrectionRecord   `json:"made" doc:"oldest first"`
 }
 
 // CorrectableField says who has entered a field, and whether the session may correct it.
@@ -76,13 +77,13 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if err != nil {
 		return nil, err
 	}
-	view := CorrectionsView{Fields: past.correctableFields(), Made: []CorrectionRecord{}}
+	view := CorrectionsView{Fields: past.correctableFields(), Opinions: past.correctableOpinions(), Made: []CorrectionRecord{}}
 	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
 	}
 	for _, e := range past.stored {
 		if made, is := e.AsCorrected(); is {
-			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1]))
+			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], past.opinionsCorrectedWith(e)))
 		}
 	}
 	if p := m.Case.Correction; p != nil {
@@ -90,7 +91,11 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		if m.isConfirming() {
 			past.hidden = withoutCorrected(past.hidden, proposal)
 		}
-		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal), proposal))
+		var proposed record.Command
+		if proposed, err = s.Reader.Command(ctx, proposal.Command); err != nil {
+			return nil, err
+		}
+		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal, proposed.Opinions), proposal))
 		_, no := m.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
 		if view.Pending.Follows, err = s.previewForConfirmer(ctx, past, proposal); err != nil {
@@ -102,10 +107,12 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	return &view, err
 }
 
-// correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason.
-func (p casePast) correctionRecord(e, proposal procedure.Event) CorrectionRecord {
+// correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason, and opinions
+// are its right opinions.
+func (p casePast) correctionRecord(e, proposal procedure.Event, opinions map[int64]string) CorrectionRecord {
 	changes := p.describeChanges(procedure.FormBefore(p.stored, e.Seq), e.Fields, p.hidden)
 	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
+	changes = append(changes, describeOpinions(p.stored[:e.Seq], correctedFieldsOf(e).Opinions, opinions)...)
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
 }
 
@@ -134,12 +141,12 @@ func (p casePast) correctableFields() []CorrectableField {
 			continue
 		}
 		own := slices.IndexFunc(entries, func(e entry) bool {
-			_, no := p.correctorOf(e, name)
+			_, no := p.correctorOf(e, titles[name])
 			return no == nil
 		})
 		e := entries[max(own, 0)]
 		f := CorrectableField{Field: name, Title: titles[name], Step: e.title()}
-		_, no := p.correctorOf(e, name)
+		_, no := p.correctorOf(e, p.fieldTitle(name))
 		if final := p.intake.Corrections.FindFinal([]string{name}, nil, p.progress); final != nil {
 			no = final
 		} else if slices.Contains(p.erased, name) {
@@ -224,8 +231,12 @@ func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hi
 	}
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
 	preview.Changes = append(m.describeChanges(current, impact.form, hidden), describeRecount(impact.CorrectedFields)...)
+	preview.Changes = append(preview.Changes, impact.opinionChanges...)
 	preview.Findings = append(preview.Findings, impact.warnings...)
-	preview.Confirmers = append(preview.Confirmers, impact.Confirmers...)
+	assessed := assessment{Service: s, casePast: casePast{Loaded: m}, impact: impact}
+	if preview.Confirmers, err = assessed.nameConfirmers(ctx); err != nil {
+		return nil, err
+	}
 	for _, n := range impact.Notices {
 		body := blocks.Join(n.Blocks(), impact.noticeTexts[n.Corrects].Body)
 		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: n.Title, Body: body.Layout()})

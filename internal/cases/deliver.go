@@ -91,7 +91,7 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
 		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
-		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, LateReason: w.lateReason,
+		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, Opinions: w.opinions, LateReason: w.lateReason,
 	})
 	if procedure.IsConcurrent(err) { // the request is checked again
 		return nil, err

@@ -21,7 +21,11 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	if p.GoesBack {
 		m.Remark += "，受影响的环节重新办理"
 	}
-	list := append(s.toProposer(m), toApplicant(m, s.Case)...)
+	var list []Message
+	if p.Proposal != 0 {
+		list = s.toProposer(m)
+	}
+	list = append(list, toApplicant(m, s.Case)...)
 	for _, t := range s.Tasks {
 		if t.Unfinished() && t.Holder.Role != procedure.Service && !t.Holder.IsMissing() {
 			m.To = t.Holder
@@ -50,7 +54,7 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	return s.toProposer(m), nil
 }
 
-// toProposer returns a copy of m for the person who proposed the correction that the event settles, or nil if nobody had to confirm.
+// toProposer returns a copy of m for the person who proposed the correction that the event settles, or nil if none was pending.
 func (s CaseState) toProposer(m Message) []Message {
 	if s.Settled == nil {
 		return nil

@@ -31,6 +31,8 @@ type Command struct {
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice that it corrects.
 	NoticeTexts map[string]procedure.NoticeRecord `json:"notice_texts,omitempty"`
+	// Opinions are the right texts of the opinions that a correction corrects, by the event of their answer.
+	Opinions map[int64]string `json:"opinions,omitempty"`
 	// Persons are the identity numbers in its form. The store keeps only their digests.
 	Persons []procedure.PersonSeen `json:"-"`
 	// Request is the digest of method, path and body. Reusing an idempotency key for a different

@@ -139,6 +139,8 @@ func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm s
 		switch {
 		case name == CaseToday:
 			letter.Values[name] = c.Today.Long()
+		case c.isCorrectedOpinion(name, letter.First): // its reader takes these from the events
+			corrected = true
 		case f == nil || !differIn(was, is, name):
 		case slices.Contains(letter.Private, name) || slices.Contains(letter.Tables, name): // its reader takes these from the form
 			corrected = true
@@ -147,6 +149,14 @@ func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm s
 		}
 	}
 	return corrected
+}
+
+// isCorrectedOpinion reports whether a variable quotes the opinions of a stage, of which one before an event is being corrected.
+func (c *tracer) isCorrectedOpinion(variable string, before int64) bool {
+	return slices.ContainsFunc(c.Answers, func(a procedure.TaskAnswer) bool {
+		isCorrected := func(e procedure.Event) bool { return e.Seq == a.Seq && e.Note != a.Note }
+		return variable == a.Stage+"."+procedure.PartOpinion && a.Seq < before && slices.ContainsFunc(c.Is, isCorrected)
+	})
 }
 
 // valuesOfSubject returns the unit and the period for which a letter was issued.

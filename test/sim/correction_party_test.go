@@ -77,11 +77,14 @@ func TestTheReviewerConfirmsSwappedVotesAndTheNoticeIsCorrected(t *testing.T) {
 		right := Object{"votes": partyVotes(45, 40, 38, 10)}
 		preview := previewCorrection(p.Case, p.secretary, right)
 		require.Equal(t, []procedure.Role{procedure.StreetOffice}, confirmingRoles(preview))
+		require.Contains(t, preview.Confirmers[0].People, p.street.Name)
 		require.False(t, preview.GoesBack)
 
 		correct(p.Case, p.secretary, right).Must()
 		require.Empty(t, noticeTexts(p.Case, procedure.NoticeOfCorrection), "nothing changes before the confirmation")
-		require.True(t, correct(p.Case, p.secretary, Object{"term": 5}).Says("correction.pending"))
+		second := correct(p.Case, p.secretary, Object{"term": 5})
+		require.True(t, second.Says("correction.pending"))
+		require.Contains(t, string(second.Body), openTask(p.Case, procedure.ConfirmationStage).Holder.Post(), "it names who is awaited")
 		sendAnswer(p.Case, "handover", procedure.Submit, reply{}).Must()
 		require.True(t, p.Open(), "the case waits for its correction")
 

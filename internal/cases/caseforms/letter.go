@@ -104,9 +104,9 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 		case name == procedure.LetterFiled:
 			filled.Values[name] = calendar.DateOf(c.StartedAt).Long()
 		case part == procedure.PartOpinion:
-			filled.Values[name] = joinOpinions(decisiveAnswers(c, stage, cmp.Or(l.First, l.event.Seq)))
+			filled.Values[name] = joinOpinions(l.decisiveAnswers(c, stage))
 		case part == procedure.PartUnit:
-			filled.Values[name] = joinUnits(decisiveAnswers(c, stage, cmp.Or(l.First, l.event.Seq)))
+			filled.Values[name] = joinUnits(l.decisiveAnswers(c, stage))
 		}
 	}
 	if err := l.addFields(filled.Values, c, filing); err != nil {
@@ -183,11 +183,13 @@ type answer struct {
 	unit, opinion string
 }
 
-// decisiveAnswers returns the answers in the last round of a stage that ended earlier than the event with Seq before. If some answers
-// match the stage's result, it returns only those. Answers of added signers and helpers are left out.
-func decisiveAnswers(c document.Case, stage string, before int64) (ended []answer) {
+// decisiveAnswers returns the answers in the last round of a stage that ended before l was first issued, with the opinions in force
+// at this issue. If some answers match the stage's result, it returns only those. Answers of added signers and helpers are left out.
+func (l *Letter) decisiveAnswers(c document.Case, stage string) (ended []answer) {
 	var open []answer
-	for _, e := range c.Events {
+	before := cmp.Or(l.First, l.event.Seq)
+	earlier := slices.DeleteFunc(slices.Clone(c.Events), func(e procedure.Event) bool { return e.Seq > l.event.Seq })
+	for _, e := range procedure.Restate(earlier) {
 		var a procedure.Answered // the other two payloads have the members that are read of them
 		if e.Seq >= before || !slices.Contains([]procedure.EventType{procedure.TaskAnswered, procedure.TaskReopened, procedure.StageLeft}, e.Type) ||
 			json.Unmarshal(e.Data, &a) != nil {

@@ -62,7 +62,7 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	if form.Round == "appeal" {
 		a.What = "复核申请"
 	}
-	for _, e := range c.Events {
+	for _, e := range procedure.Restate(c.Events) {
 		var data struct{ Task, What, Title, Text, Signed string }
 		if e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &data) != nil {
 			continue

@@ -33,6 +33,7 @@ const icons: Record<string, ReactNode> = {
   "correction.proposed": <EditOutlined />,
   "correction.dropped": <RollbackOutlined />,
   "case.corrected": <EditOutlined />,
+  "opinion.corrected": <EditOutlined />,
   "case.complained": <ExclamationCircleOutlined />,
   "case.suspended": <PauseCircleOutlined />,
   "case.continued": <PlayCircleOutlined />,

@@ -43,6 +43,16 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
   const again = [preview.again.map((s) => s.title).join("、"), ...(preview.steps ?? [])].filter(Boolean).join("；");
   return (
     <>
+      <h3>谁来确认</h3>
+      {preview.confirmers.length === 0 && <p>不用别人确认，立即生效。</p>}
+      {preview.confirmers.map(({ holder, people, why }) => (
+        <div key={`${holder.unit} ${holder.role} ${holder.user}`}>
+          {people && !holder.user && <strong>{people.join("、")} </strong>}
+          {postTitle(holder)}
+          <p className="muted">{why}</p>
+        </div>
+      ))}
+      {said}
       <h3>更正以后</h3>
       <ChangedValues changes={preview.changes} />
       {preview.goes_back ? (
@@ -62,26 +72,20 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
           {preview.reissued.join("、")}
         </Effect>
       )}
-      {preview.notices.map((notice, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two notices can have one title
-        <Effect key={i} tag="accent" word="发出">
-          <details open={i === 0}>
-            <summary>{notice.title}</summary>
-            <div className="correct-notice">
-              <NoticeBody body={notice.body} />
-            </div>
+      {preview.notices.length > 0 && (
+        <Effect tag="accent" word="发出">
+          <details open={preview.notices.length === 1}>
+            <summary>更正公告 {preview.notices.length} 份</summary>
+            {preview.notices.map((notice, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two notices can have one title
+              <div key={i} className="correct-notice">
+                <strong>{notice.title}</strong>
+                <NoticeBody body={notice.body} />
+              </div>
+            ))}
           </details>
         </Effect>
-      ))}
-      {said}
-      <h3>谁来确认</h3>
-      {preview.confirmers.length === 0 && <p>不用别人确认，立即生效。</p>}
-      {preview.confirmers.map(({ holder, why }) => (
-        <div key={`${holder.unit} ${holder.role} ${holder.user}`}>
-          <strong>{postTitle(holder)}</strong>
-          <p className="muted">{why}</p>
-        </div>
-      ))}
+      )}
     </>
   );
 }

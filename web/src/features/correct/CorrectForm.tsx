@@ -12,9 +12,10 @@ import { useDebounced } from "../../lib/useDebounced";
 import { useUploadingPapers } from "../launch/uploading";
 import { type CorrectionsView, previewQuery, useCorrect } from "./api";
 import { Consequences } from "./Consequences";
-import { changedValues, hasConsequences, submitLabel } from "./draft";
+import { changedOpinions, changedValues, hasConsequences, submitLabel } from "./draft";
 import { FieldEditor } from "./FieldEditor";
 import { FieldPicker } from "./FieldPicker";
+import { OpinionEditor } from "./OpinionEditor";
 import { PendingCorrection } from "./PendingCorrection";
 import "../launch/form.css";
 import "./correct.css";
@@ -27,6 +28,7 @@ interface Props {
   onClose: () => void;
 }
 
+const nothing = JSON.stringify({ values: {}, opinions: [] });
 const usualReason = "录入时写错了。";
 const reasons = [usualReason, "录入时漏填了。", "与原始材料不符，以原始材料为准。", "情况有了变化。"];
 
@@ -40,6 +42,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   const [chosen, setChosen] = useState(wanted?.allowed && !view.why_not ? [first] : []);
   const [adding, setAdding] = useState(false);
   const [typed, setTyped] = useState<FormData>({});
+  const [reworded, setReworded] = useState<Record<string, string>>({}); // the chosen opinions, by task
   const [reason, setReason] = useState(usualReason);
   const [files, setFiles] = useState<Attachment[]>([]);
   const [attaching, setAttaching] = useState(false);
@@ -50,13 +53,14 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   const before = useMemo(() => withDefaults(filing.schema, filing.form), [filing]);
   const form = useMemo(() => ({ ...before, ...typed }), [before, typed]);
   const values = changedValues(view.fields, filing, before, typed);
-  const text = JSON.stringify(values);
-  const isChanged = text !== "{}";
+  const opinions = changedOpinions(view.opinions, reworded);
+  const text = JSON.stringify({ values, opinions });
+  const isChanged = text !== nothing;
   const settled = useDebounced(text, 400);
   const correct = useCorrect(number);
   const query = useQuery({
     ...previewQuery(number, filing.schema, settled),
-    enabled: settled !== "{}" && !correct.isPending && !correct.isSuccess,
+    enabled: settled !== nothing && !correct.isPending && !correct.isSuccess,
     placeholderData: keepPreviousData,
   });
   const preview = isChanged ? query.data : undefined;
@@ -82,7 +86,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
       aside.current?.scrollIntoView({ block: "nearest" });
       return assessed.ok ? "请看过更正以后会怎样，再提交。" : assessed.findings[0]?.message;
     }
-    await correct.mutateAsync({ values, reason: reason.trim(), files: files.map((f) => f.id) });
+    await correct.mutateAsync({ values, opinions, reason: reason.trim(), files: files.map((f) => f.id) });
     message.success(assessed.confirmers.length > 0 ? "已提交更正，确认以后生效" : "已更正");
     onClose();
   };
@@ -91,14 +95,26 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   const held = correct.error instanceof ApiError ? correct.error.fields : [];
   const refused = stillRefused(held, correct.variables?.values, values);
 
-  const edit = (next: (old: FormData) => FormData) => {
-    setTyped(next);
+  const forgetAttempt = () => {
     if (!attempt.isPending) {
       attempt.reset();
     }
   };
+  const edit = (next: (old: FormData) => FormData) => {
+    setTyped(next);
+    forgetAttempt();
+  };
+  const reword = (next: Record<string, string>) => {
+    setReworded(next);
+    forgetAttempt();
+  };
   const choose = (field: string) => {
-    setChosen([...chosen, field]);
+    const opinion = view.opinions.find((o) => o.task === field);
+    if (opinion) {
+      reword({ ...reworded, [field]: opinion.text });
+    } else {
+      setChosen([...chosen, field]);
+    }
     setAdding(false);
   };
   const remove = (field: string) => {
@@ -107,10 +123,18 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   };
   const unchosen = view.fields.filter((f) => !chosen.includes(f.field));
   const picker = (searched?: string) => (
-    <FieldPicker detail={detail} fields={unchosen} form={form} searched={searched} onChoose={choose} />
+    <FieldPicker
+      detail={detail}
+      fields={unchosen}
+      opinions={view.opinions.filter((o) => !(o.task in reworded))}
+      form={form}
+      searched={searched}
+      onChoose={choose}
+    />
   );
 
-  if (chosen.length === 0) {
+  const chosenOpinions = view.opinions.filter((o) => o.task in reworded);
+  if (chosen.length + chosenOpinions.length === 0) {
     return view.why_not ? (
       <div className="stack">
         <Alert type="info" showIcon title={view.why_not} />
@@ -118,6 +142,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
       </div>
     ) : (
       <div className="stack">
+        <PendingCorrection detail={detail} />
         <h3>哪一项写错了</h3>
         {picker(wanted && !wanted.allowed ? wanted.title : undefined)}
       </div>
@@ -137,6 +162,17 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
             refused={refused}
             onChange={(value) => edit((old) => ({ ...old, [field]: value }))}
             onRemove={() => remove(field)}
+          />
+        ))}
+        {chosenOpinions.map((opinion) => (
+          <OpinionEditor
+            key={opinion.task}
+            opinion={opinion}
+            text={reworded[opinion.task] ?? ""}
+            onChange={(right) => reword({ ...reworded, [opinion.task]: right })}
+            onRemove={() =>
+              reword(Object.fromEntries(Object.entries(reworded).filter(([task]) => task !== opinion.task)))
+            }
           />
         ))}
         <div>

@@ -5,12 +5,13 @@ import type { ActionOffer, CaseDetail, FormData } from "../../api/types";
 import { useAct } from "../../components/useAct";
 import { useUnitName } from "../../components/useUnitName";
 import { postTitle } from "../../lib/names";
-import type { CorrectableField } from "./api";
-import { type Choice, groupChoices } from "./draft";
+import type { CorrectableField, CorrectableOpinion } from "./api";
+import { type Choice, groupChoices, groupRefusals, isFinal } from "./draft";
 
 interface Props {
   detail: CaseDetail;
   fields: CorrectableField[];
+  opinions: CorrectableOpinion[];
   /** The form with what has been corrected so far. */
   form: FormData;
   /** What the search begins with. */
@@ -19,10 +20,14 @@ interface Props {
 }
 
 /** The values of a case by the step at which they were entered. One that the user may not correct says who may, or why nobody may. */
-export function FieldPicker({ detail, fields, form, searched = "", onChoose }: Props) {
+export function FieldPicker({ detail, fields, opinions, form, searched = "", onChoose }: Props) {
   const [search, setSearch] = useState(searched);
   const unitName = useUnitName(detail.case.closed_at);
-  const groups = groupChoices(fields, detail.filing, form, search, unitName);
+  const found = groupChoices(fields, opinions, detail.filing, form, search, unitName);
+  const refusals = groupRefusals(found.flatMap((group) => group.choices));
+  const groups = found
+    .map(({ step, choices }) => ({ step, choices: choices.filter((c) => !isFinal(c)) }))
+    .filter((group) => group.choices.length > 0);
   return (
     <div className="stack">
       <Input
@@ -51,9 +56,22 @@ export function FieldPicker({ detail, fields, form, searched = "", onChoose }: P
           </ul>
         </section>
       ))}
-      {groups.length === 0 && (
+      {refusals.length > 0 && (
+        <section aria-label="已经不能更正的">
+          <h4 className="correct-step">已经不能更正的</h4>
+          <ul>
+            {refusals.map(({ why, titles }) => (
+              <li key={why} className="correct-choice">
+                <p className="correct-final">{titles.join("、")}</p>
+                <p className="correct-why muted">{why}</p>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {found.length === 0 && (
         <p className="muted">
-          没有找到。这里只列出已经填过、您能查看的栏目。办理结果和意见不在这里改，请在办件页「撤回」或者「退回」。
+          没有找到。这里只列出已经填过、您能查看的栏目，以及本岗位写的意见。办理结果不在这里改，请在办件页「撤回」或者「退回」。
         </p>
       )}
     </div>
@@ -69,7 +87,7 @@ function Value({ of }: { of: Choice }) {
   );
 }
 
-/** A field of another post, which can be asked to correct it, or a final one. */
+/** A field of another post, which can be asked to correct it. */
 function ClosedChoice({ detail, choice }: { detail: CaseDetail; choice: Choice }) {
   const [asking, setAsking] = useState(false);
   const { owner } = choice;
@@ -84,7 +102,7 @@ function ClosedChoice({ detail, choice }: { detail: CaseDetail; choice: Choice }
           </Button>
         )}
       </div>
-      <p className="correct-why muted">{owner ? `由${postTitle(owner)}更正` : choice.why_not}</p>
+      {owner && <p className="correct-why muted">由{postTitle(owner)}更正</p>}
       {asking && owner && copy && (
         <Request
           number={detail.case.number}

@@ -9,8 +9,16 @@ import type { FieldSchema } from "../../lib/form";
 import { checkReadable } from "../../lib/unread";
 
 export type CorrectableField = Schemas["CorrectableField"];
+export type CorrectableOpinion = Schemas["CorrectableOpinion"];
+export type RightOpinion = Schemas["RightOpinion"];
 export type CorrectionsView = Schemas["CorrectionsView"];
 export type Preview = Schemas["CorrectionPreview"];
+
+/** The right values and opinions of a correction. */
+export interface Draft {
+  values: FormData;
+  opinions: RightOpinion[];
+}
 
 function correctionsQuery(number: string) {
   return queryOptions({
@@ -24,19 +32,20 @@ export function useCorrections(number: string) {
   return useQuery(correctionsQuery(number));
 }
 
-/** The query of what would follow from a correction. `values` is the JSON text of the right values. */
-export function previewQuery(number: string, schema: FieldSchema, values: string) {
+/** The query of what would follow from a correction. `draft` is the JSON text of a Draft. */
+export function previewQuery(number: string, schema: FieldSchema, draft: string) {
+  const { values, opinions }: Draft = JSON.parse(draft);
   const ask = (readable: FormData) =>
     data(
       api.POST("/api/v1/cases/{number}/corrections/preview", {
         params: { path: { number } },
-        body: { values: readable },
+        body: { values: readable, opinions },
       }),
     );
   return queryOptions({
-    queryKey: [...keys.case(number, "correction-preview"), values],
+    queryKey: [...keys.case(number, "correction-preview"), draft],
     queryFn: async (): Promise<Preview> => {
-      const preview = await checkReadable(JSON.parse(values), schema, ask);
+      const preview = await checkReadable(values, schema, ask);
       const unread = preview.findings.filter((f) => f.code === "input.unread");
       return unread.length > 0 ? { ...preview, ok: false, findings: unread } : preview;
     },
@@ -50,7 +59,7 @@ export function useCorrect(number: string) {
   const client = useQueryClient();
   const { header, answered } = useIdempotencyKey();
   return useMutation({
-    mutationFn: async (body: { values?: FormData; ballot?: number; reason: string; files?: string[] }) => {
+    mutationFn: async (body: Partial<Draft> & { ballot?: number; reason: string; files?: string[] }) => {
       const params = { path: { number }, header: header(body) };
       return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
     },

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Filing } from "../../api/types";
 import type { Preview } from "./api";
-import { changedValues, groupChoices, hasConsequences, submitLabel } from "./draft";
+import { changedOpinions, changedValues, groupChoices, groupRefusals, hasConsequences, submitLabel } from "./draft";
 
 const form = {
   title: "助餐",
@@ -34,7 +34,7 @@ const fields = Object.entries(titles)
   }));
 
 const listed = (search: string, now: Record<string, unknown> = form) =>
-  groupChoices(fields, filing, now, search, String).map((g) => `${g.step}：${g.choices.map((c) => c.field)}`);
+  groupChoices(fields, [], filing, now, search, String).map((g) => `${g.step}：${g.choices.map((c) => c.field)}`);
 
 it("lists the user's own steps first, with filled fields before empty ones, and only those that the form asks for", () => {
   expect(listed("")).toEqual(["发起：title,term,end,votes,note", "预算审核：budget"]);
@@ -44,6 +44,25 @@ it("lists the user's own steps first, with filled fields before empty ones, and 
 it("finds a field by its wrong value, an amount also without its commas", () => {
   expect(listed("助餐")).toEqual(["发起：title"]);
   expect(listed("960000")).toEqual(["预算审核：budget"]);
+});
+
+const opinions = [{ task: "T.3", step: "离任审计", title: "离任审计的意见", text: "结余 35 万元。" }];
+
+it("lists an opinion with the fields, and sends it only if it differs", () => {
+  expect(groupChoices(fields, opinions, filing, form, "35 万", String)).toMatchObject([
+    { step: "离任审计", choices: [{ field: "T.3", allowed: true }] },
+  ]);
+  expect(changedOpinions(opinions, { "T.3": "结余 35 万元。 " })).toEqual([]);
+  expect(changedOpinions(opinions, { "T.3": "结余 53 万元。" })).toEqual([{ task: "T.3", text: "结余 53 万元。" }]);
+});
+
+it("puts what can be corrected before final fields, and says each refusal once", () => {
+  const locked = fields.map((f) => ({ ...f, step: "发起", allowed: f.field === "note", why_not: "表决已经开始" }));
+  const choices = groupChoices(locked, [], filing, form, "", String)[0]?.choices ?? [];
+  expect(choices[0]?.field).toBe("note");
+  expect(groupRefusals(choices)).toEqual([
+    { why: "表决已经开始", titles: ["名称", "期限", "结束日期", "预算", "得票"] },
+  ]);
 });
 
 it("sends only what differs, and null for an emptied field", () => {

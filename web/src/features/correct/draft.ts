@@ -1,9 +1,9 @@
 import type { Filing, FormData } from "../../api/types";
 import { isAsked, isSameValue, linesOf, sectionsOf } from "../../lib/form";
 import { postTitle } from "../../lib/names";
-import type { CorrectableField, Preview } from "./api";
+import type { CorrectableField, CorrectableOpinion, Preview, RightOpinion } from "./api";
 
-/** A field that can be chosen, with its present value as text. */
+/** A field that can be chosen, with its present value as text. For an opinion, `field` is the id of its task. */
 export interface Choice extends CorrectableField {
   text: string;
 }
@@ -12,11 +12,12 @@ export interface Choice extends CorrectableField {
 const applies = (field: string, form: FormData, { ui }: Filing) => isAsked(field, form, { when: ui.when });
 
 /**
- * Groups the fields by the step at which they were entered, and keeps those in whose step, title or value every word of a search occurs.
- * Steps with fields that the user may correct come first. Within a step, filled fields come first, in the order of the form.
+ * Groups the fields and opinions by the step at which they were entered, and keeps those in whose step, title or value every word of a
+ * search occurs. What the user may correct comes first, among the steps and within each. Then come filled fields, in the order of the form.
  */
 export function groupChoices(
   fields: CorrectableField[],
+  opinions: CorrectableOpinion[],
   filing: Filing,
   form: FormData,
   search: string,
@@ -30,13 +31,34 @@ export function groupChoices(
   };
   const choices = linesOf(order, filing.schema, filing.ui, filing.form, unitName)
     .flatMap(({ field, text }) => fields.filter((f) => f.field === field).map((f) => ({ ...f, text })))
+    .concat(opinions.map(({ task, step, title, text }) => ({ field: task, step, title, text, allowed: true })))
     .filter((c) => (c.text || applies(c.field, form, filing)) && isFound(c))
-    .sort((a, b) => Number(!a.text) - Number(!b.text));
+    .sort((a, b) => Number(b.allowed) - Number(a.allowed) || Number(!a.text) - Number(!b.text));
   const isOwn = (group: { choices: Choice[] }) => Number(group.choices.some((c) => c.allowed));
-  return [...new Set(fields.map((f) => f.step))]
+  return [...new Set([...fields, ...opinions].map((f) => f.step))]
     .map((step) => ({ step, choices: choices.filter((c) => c.step === step) }))
     .filter((group) => group.choices.length > 0)
     .sort((a, b) => isOwn(b) - isOwn(a));
+}
+
+/** Groups the choices that are final by their refusal, so that each refusal is said once. */
+export function groupRefusals(choices: Choice[]): { why: string; titles: string[] }[] {
+  const final = choices.filter(isFinal);
+  return [...new Set(final.map((c) => c.why_not ?? ""))].map((why) => ({
+    why,
+    titles: final.filter((c) => (c.why_not ?? "") === why).map((c) => c.title),
+  }));
+}
+
+/** Whether neither the user nor another post may correct a field. */
+export const isFinal = (choice: Choice) => !choice.allowed && !choice.owner;
+
+/** Returns the opinions to send: those of `typed`, by task, that differ from the ones in force. */
+export function changedOpinions(opinions: CorrectableOpinion[], typed: Record<string, string>): RightOpinion[] {
+  return opinions.flatMap(({ task, text }) => {
+    const right = typed[task]?.trim() ?? text;
+    return right === text ? [] : [{ task, text: right }];
+  });
 }
 
 /**

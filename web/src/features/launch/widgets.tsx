@@ -17,6 +17,7 @@ import { parseDecimal } from "../../lib/decimal";
 import type { FieldSchema } from "../../lib/form";
 import { parseYuan } from "../../lib/money";
 import { districtUnits, ownUnits, unitGroups } from "../../lib/units";
+import { splitWords, textOfWords } from "../../lib/wordList";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 import { PaperWidget } from "./PaperWidget";
@@ -312,22 +313,25 @@ function UnitsWidget(props: Props) {
   );
 }
 
-/** Short words, as many as one likes: each is typed and confirmed, or several are pasted with 、 between them. */
+/** Short words, as many as one likes, in one text with 、 between them, so that each can be edited in its place. */
 function WordsWidget(props: Props) {
   const { id, value, onChange, onBlur } = props;
+  const [typed, setTyped] = useState("");
   return (
-    <Select
+    <Input.TextArea
       {...common(props)}
       aria-labelledby={`${id}-label`}
-      mode="tags"
-      open={false}
-      suffixIcon={null}
-      value={(Array.isArray(value) ? value : []) as string[]}
-      tokenSeparators={["、", "，", ",", "；", ";", " "]}
-      placeholder="输入一个词后按回车"
-      style={{ width: "100%" }}
-      onChange={(v: string[]) => onChange(v)}
-      onBlur={() => onBlur(id, value as never)}
+      autoSize={{ minRows: 1, maxRows: 8 }}
+      value={textOfWords((Array.isArray(value) ? value : []) as string[], typed)}
+      placeholder="有几个的，用顿号或者空格隔开"
+      onChange={(e) => {
+        setTyped(e.target.value);
+        onChange(splitWords(e.target.value));
+      }}
+      onBlur={() => {
+        setTyped("");
+        onBlur(id, value as never);
+      }}
     />
   );
 }

@@ -17,7 +17,9 @@ import (
 )
 
 // correctionEvents are the kinds of event with which testClosedCaseCorrected tests the rebuild.
-var correctionEvents = []procedure.EventType{procedure.CorrectionProposed, procedure.CorrectionDropped, procedure.CaseCorrected}
+var correctionEvents = []procedure.EventType{
+	procedure.CorrectionProposed, procedure.CorrectionDropped, procedure.CaseCorrected, procedure.OpinionCorrected,
+}
 
 // closedCase is a completed case with a notice and a register entry, which both have the wrong contact.
 type closedCase struct {
@@ -66,11 +68,13 @@ func (c closedCase) apply(cmd record.Command) error {
 	return err
 }
 
-// storeAnswer stores the Officer's answer to the case's last task.
+// storeAnswer stores the Officer's answer to the case's last task. Its assessment also corrects the opinion of the first task.
 func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Command {
 	tasks := c.desk().Tasks
 	return c.store(id, procedure.ActAnswer, storetest.Officer, func(cmd *record.Command) {
 		cmd.Task, cmd.Answer, cmd.Amended = tasks[len(tasks)-1].ID, answer, &procedure.Amended{Title: "结对共建（更正）"}
+		cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Task: tasks[0].ID, Answer: tasks[0].Seq}}
+		cmd.Opinions = map[int64]string{tasks[0].Seq: "联系人没有错。"}
 	})
 }
 
@@ -104,6 +108,7 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, after.Seq, again.Seq)
 	before.Seq, before.Title = after.Seq, "结对共建（更正）"
 	require.Equal(t, before, c.desk().Case, "state, result and the last change stay")
+	require.Equal(t, "联系人没有错。", c.desk().Tasks[0].Opinion)
 
 	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-欧阳芳"`}, rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
 	filing, err := b.CaseFiling(ctx, c.Number)

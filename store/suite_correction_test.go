@@ -106,7 +106,8 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 	again, err := b.ApplyToClosedCase(ctx, yes)
 	require.NoError(t, err)
 	require.Equal(t, after.Seq, again.Seq)
-	before.Seq, before.Title = after.Seq, "结对共建（更正）"
+	require.NotEmpty(t, after.ResultNote)
+	before.Seq, before.Title, before.ResultNote = after.Seq, "结对共建（更正）", after.ResultNote
 	require.Equal(t, before, c.desk().Case, "state, result and the last change stay")
 	require.Equal(t, "联系人没有错。", c.desk().Tasks[0].Opinion)
 

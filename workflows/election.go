@@ -108,6 +108,8 @@ type pollState struct {
 	unlisted int  // how many of the elected are not on the voters' roll
 	ballot   ballotState
 
+	closedTooEarly []int // the ballots whose polls were closed while people could still vote
+
 	listed      bool // the final list of candidates is published
 	crowdings   int  // how often a correction has changed whether a pre-selection is needed
 	modeChanges int  // how often a correction has changed whether there are proxies
@@ -120,6 +122,10 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
+		c.poll.closedTooEarly = slices.DeleteFunc(c.poll.closedTooEarly, func(n int) bool { return n >= j.Ballot })
+		if j.ClosedTooEarly {
+			c.poll.closedTooEarly = append(c.poll.closedTooEarly, j.Ballot)
+		}
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
@@ -351,9 +357,13 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 }
 
 // reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
-// Accepting a winner who is not on the roll needs a reason.
+// Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
 	stage, doubts := election.Review, []string{}
+	for _, n := range c.poll.closedTooEarly {
+		stage = election.WithReason(election.Review, procedure.Agree, "疑点已经查明，写明理由，予以备案")
+		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
+	}
 	if n := c.poll.unlisted; n > 0 {
 		stage = election.WithReason(stage, procedure.Agree, "经核实有被选举权，写明理由，予以备案")
 		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))

@@ -75,7 +75,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 			continue
 		}
 		witnesses := c.witnesses
-		if j.Doubtful > 0 {
+		if j.Doubtful > 0 || j.ClosedTooEarly {
 			witnesses = election.WithReason(witnesses, procedure.Agree, "疑点已经查明，写明理由，确认并公布")
 		}
 		switch answer := c.Decide(witnesses, DueOn(due), About(j.ForWitness()), Until(changed)); {

@@ -147,6 +147,7 @@ func electionSamples() map[string]sample {
 		"handOut":         {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "committee", body: electionstest.AtStation},
 		"takeBackHandout": {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "street", status: 204},
 		"chooseRecount":   {election: electionstest.Witnessing, path: of + "/ballots/1/recount", by: "witness", body: `{"stations":["第一投票站"]}`, status: 204},
+		"reopenPolls":     {election: electionstest.Electing, path: of + "/ballots/1/close", by: "committee", status: 204},
 		"closePolls":      {election: electionstest.Electing, path: of + "/ballots/1/close", by: "committee", body: `{"issued":100}`, status: 204},
 		"enterCount":      {election: electionstest.Electing, path: of + "/ballots/1/sheets", by: "street", body: electionstest.CountSheet(75)},
 	}

@@ -24,7 +24,7 @@ type Tally struct {
 	Barred  []string        `json:"barred,omitempty"`
 	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
 	Unlisted []string `json:"unlisted,omitempty"`
-	// Incidents say in Chinese which boxes were voided or polled again, and what voiding did to the result.
+	// Incidents say in Chinese whether the polls closed too early, which boxes were voided or polled again, and the effect of that.
 	Incidents []string `json:"incidents,omitempty"`
 	// Voided is what the void boxes have done to the result; empty: there are none.
 	Voided VoidEffect `json:"voided,omitempty"`

@@ -102,6 +102,8 @@ type ElectionBallot struct {
 	Polling     bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
 	Recount     *RecountView           `json:"recount,omitempty"`
 	ClosedEarly *EnteredBy             `json:"closed_early,omitempty" doc:"who has recorded that everybody had voted before that time"`
+	CloseDoubt  string                 `json:"close_doubt,omitempty" doc:"how the count sheets contradict closed_early"`
+	MayReopen   bool                   `json:"may_reopen,omitempty" doc:"the session may take closed_early back"`
 	MayCorrect  bool                   `json:"may_correct,omitempty" doc:"the session may propose a correction that names this ballot"`
 }
 
@@ -270,6 +272,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		view.MayCorrect = enters && checkReopening(state, b.Rulings, ballot.N) == nil
 		if c := ballot.ClosedEarly; c != nil {
 			view.ClosedEarly = &EnteredBy{c.Name, c.At}
+			view.CloseDoubt, view.MayReopen = ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
 		}
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {

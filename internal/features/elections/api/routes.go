@@ -43,6 +43,8 @@ func (s *Service) routes() []rest.Route {
 			Described("「监票」答复 object 以前调用：只有这些投票站重新录入，其余的保留。没有选择的，全部重新录入。"),
 		rest.Put("/elections/{number}/ballots/{ballot}/close", "closePolls", access.Enters, "登记投票结束", rest.Once(s.closePollsEarly)).
 			Described("名单上的每个人都投过票的，登记以后不必等到公布的时间就可以录入计票单。"),
+		rest.Delete("/elections/{number}/ballots/{ballot}/close", "reopenPolls", access.Enters, "撤销投票结束的登记", rest.Once(s.reopenPolls)).
+			Described("在公布的投票时间以内、提交计票以前受理。其间录入的计票单作废，结果里写明这段经过。"),
 		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的社区有多少人领票", rest.Bind(s.getLiveTurnout)),
 		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民", rest.Bind(s.searchTableVoters)),
 		rest.Put("/elections/{number}/ballots/{ballot}/voters/{no}", "handOut", access.Enters, "登记领票", rest.Once(s.recordHandout)),

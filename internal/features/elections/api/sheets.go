@@ -194,6 +194,25 @@ func (s *Service) closePollsEarly(ctx context.Context, in *closeInput) (*rest.Do
 	})
 }
 
+// reopenPolls takes back a mistaken early close.
+func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, err := s.requireCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	sheets, err := s.Counting.CountSheets(ctx, in.Number, in.Ballot)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
+		return b.ReopenPolls(count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}, sheets)
+	})
+}
+
 // enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
 // entries come from two people.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {

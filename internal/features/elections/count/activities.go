@@ -47,6 +47,8 @@ type Judged struct {
 	Excess int `json:"excess,omitempty"`
 	// Doubtful is how many stations have an implausible sheet.
 	Doubtful int `json:"doubtful,omitempty"`
+	// ClosedTooEarly is true if the polls were closed, or counting began, while people could still vote.
+	ClosedTooEarly bool `json:"closed_too_early,omitempty"`
 	// Unlisted is how many of the elected are not on the voters' roll.
 	Unlisted int `json:"unlisted,omitempty"`
 	// Voided is the effect of the void boxes on the result; empty if there are none.
@@ -62,6 +64,9 @@ func (j Judged) ForWitness() string {
 	text := j.Text()
 	if j.Voided != "" {
 		text += "；有票箱作废，" + j.Voided.Text()
+	}
+	if j.ClosedTooEarly {
+		text += "；还有人没有投票就登记了投票结束，请查明有没有人因此没能投票"
 	}
 	switch {
 	case j.Excess > 0 && j.State != rules.ElectionVoid:
@@ -200,7 +205,9 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
 	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
-	j.Voided = r.Voided
+	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)
+	r.Incidents = append(notes, r.Incidents...)
+	j.Voided, j.ClosedTooEarly = r.Voided, tooEarly
 	if err := c.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
 		return j, err
 	}

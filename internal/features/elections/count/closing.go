@@ -2,6 +2,7 @@ package count
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"gongzhi/calendar"
@@ -44,15 +45,70 @@ func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 	return nil
 }
 
-// CheckEarlyClose returns a refusal before b.ClosesAt if the agreed sheets show that not everybody has voted.
-func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
-	issued, _, _ := Held{Ballot: b, Sheets: sheets}.Turnout()
-	if b.ClosedEarly == nil || !now.Before(b.ClosesAt()) || issued >= b.Election.Voters {
+// MistakenClose is an early close that was taken back.
+type MistakenClose struct {
+	Close    EarlyClose `json:"close"`
+	TakeBack EarlyClose `json:"take_back"`
+	Counted  bool       `json:"counted,omitempty"` // a count sheet was entered meanwhile
+}
+
+// MayReopenPolls reports whether an early close can still be taken back.
+func (b Ballot) MayReopenPolls(now time.Time) bool {
+	return b.ClosedEarly != nil && b.Result == nil && b.Reopened == nil && now.Before(b.ClosesAt())
+}
+
+// ReopenPolls takes an early close back, and sets aside the sheets that were entered since. It does nothing without an early close.
+func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
+	if b.ClosedEarly == nil {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, CodePolling, "计票单上发出选票 %d 张，名单上有 %d 人：还有人没有投票，不能提前结束。请报告街道，由它决定是否重新投票。",
-		issued, b.Election.Voters)
+	if !b.MayReopenPolls(by.At) {
+		return procedure.Errorf(procedure.Conflict, CodeClosed, "公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
+	}
+	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{Close: *b.ClosedEarly, TakeBack: by, Counted: len(sheets) > 0})
+	b.ClosedEarly = nil
+	if len(sheets) > 0 {
+		b.Round++
+	}
+	return nil
 }
+
+// CheckEarlyClose returns a refusal before b.ClosesAt if the agreed sheets show that not everybody has voted.
+func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
+	doubt := b.DoubtOnEarlyClose(sheets)
+	if doubt == "" || !now.Before(b.ClosesAt()) {
+		return nil
+	}
+	return procedure.Errorf(procedure.Conflict, CodePolling, "%s请在计票页点「撤销登记，继续投票」；已经开箱的，同时报告街道。", doubt)
+}
+
+// DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do not, or one is missing.
+func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
+	issued, _, stations := Held{Ballot: b, Sheets: sheets}.Turnout()
+	if b.ClosedEarly == nil || stations < len(b.Stations) || issued >= b.Election.Voters {
+		return ""
+	}
+	return fmt.Sprintf("投票在 %s 登记提前结束，但是计票单上发出选票 %d 张，名单上有 %d 人：还有人没有投票。",
+		formatHour(b.ClosedEarly.At), issued, b.Election.Voters)
+}
+
+// earlyCloseNotes returns the sentences of a result about mistaken early closes. doubtful is true if one of them has stood, or if
+// people have voted on after counting had begun.
+func (b Ballot) earlyCloseNotes(sheets []Sheet) (notes []string, doubtful bool) {
+	for _, m := range b.MistakenCloses {
+		note := fmt.Sprintf("投票在 %s 误登记为结束，%s 撤销登记，继续投票。", formatHour(m.Close.At), formatHour(m.TakeBack.At))
+		if m.Counted {
+			note, doubtful = note+"其间录入过计票单，已经作废。", true
+		}
+		notes = append(notes, note)
+	}
+	if doubt := b.DoubtOnEarlyClose(sheets); doubt != "" {
+		return append(notes, doubt), true
+	}
+	return notes, doubtful
+}
+
+func formatHour(t time.Time) string { return t.In(calendar.Zone).Format("15:04") }
 
 // ClosesAt returns when the last station closes on the ballot's day, including later hours that a decision gave it; zero if unknown.
 // It ignores void boxes and stations that vote on another day, because the other boxes are opened on the ballot's day.

@@ -61,7 +61,8 @@ type Ballot struct {
 	Unreturned int64     `json:"unreturned,omitempty"`
 	Recounts   []Recount `json:"recounts,omitempty"`
 	// ClosedEarly is set if everybody has voted before Closes.
-	ClosedEarly *EarlyClose `json:"closed_early,omitempty"`
+	ClosedEarly    *EarlyClose     `json:"closed_early,omitempty"`
+	MistakenCloses []MistakenClose `json:"mistaken_closes,omitempty"`
 	// Reopened is set once a correction has had its sheets entered again.
 	Reopened *Reopening `json:"reopened,omitempty"`
 	// Skips is how many of the ballots after it are held back or set aside: see Standing.

@@ -1,10 +1,11 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, Button, Form, InputNumber, Modal } from "antd";
+import { Alert, Button, Form, InputNumber, Modal, Popconfirm } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
+import { moment } from "../../lib/dates";
 
 /** Records that everybody has voted, so that the count can begin before the announced hour. */
 export function ClosePolls({ number, ballot }: { number: string; ballot: ElectionBallot }) {
@@ -42,5 +43,41 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
         {close.error && <Alert type="error" showIcon title={errorMessage(close.error)} />}
       </Modal>
     </div>
+  );
+}
+
+/** Who has closed the polls early, whether the count sheets contradict that, and the button that takes it back. */
+export function EarlyClose({ number, ballot }: { number: string; ballot: ElectionBallot }) {
+  const client = useQueryClient();
+  const reopen = useMutation({
+    mutationFn: () =>
+      data(
+        api.DELETE("/api/v1/elections/{number}/ballots/{ballot}/close", {
+          params: { path: { number, ballot: ballot.n }, header: once() },
+        }),
+      ),
+    onSuccess: () => client.invalidateQueries({ queryKey: keys.election(number) }),
+  });
+  if (!ballot.closed_early) return null;
+  return (
+    <>
+      <div className="row">
+        <span>
+          {ballot.closed_early.name}在 {moment(ballot.closed_early.at)} 登记投票提前结束。
+        </span>
+        {ballot.may_reopen && (
+          <Popconfirm
+            title="已经录入的计票单作废，投票结束以后重新录入。"
+            okText="继续投票"
+            cancelText="取消"
+            onConfirm={() => reopen.mutate()}
+          >
+            <Button loading={reopen.isPending}>撤销登记，继续投票</Button>
+          </Popconfirm>
+        )}
+      </div>
+      {ballot.close_doubt && <Alert type="warning" showIcon title={ballot.close_doubt} />}
+      {reopen.error && <Alert type="error" showIcon title={errorMessage(reopen.error)} />}
+    </>
   );
 }

@@ -2,8 +2,7 @@ import { Button } from "antd";
 import { useState } from "react";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
 import { useMe } from "../../app/session";
-import { moment } from "../../lib/dates";
-import { ClosePolls } from "./ClosePolls";
+import { ClosePolls, EarlyClose } from "./ClosePolls";
 import { PollsOpen } from "./PollsOpen";
 import { SheetForm } from "./SheetForm";
 import { sheetDraft } from "./sheetDraft";
@@ -29,11 +28,7 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
     <>
       {ballot.polling && ballot.closes && <PollsOpen closes={ballot.closes} />}
       {ballot.polling && allowed && <ClosePolls number={number} ballot={ballot} />}
-      {ballot.closed_early && (
-        <p>
-          {ballot.closed_early.name}在 {moment(ballot.closed_early.at)} 登记：每个人都已经投票，投票提前结束。
-        </p>
-      )}
+      <EarlyClose number={number} ballot={ballot} />
       {ballot.recount && (
         <p>
           {ballot.recount.name}要求重新清点{ballot.recount.stations.join("、")}，其余投票站的计票单保留。

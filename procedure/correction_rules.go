@@ -27,6 +27,10 @@ type CorrectionRules struct {
 	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided again. They keep
 	// what they have stated, and their correction notice says that they are void. It may be nil.
 	Retracted func(Progress) []PostedNotice
+	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not corrected. It may be nil.
+	Superseded func(Progress) []string
+	// Refuse returns the refusal of a correction whose values must be compared with data outside the record. It may be nil.
+	Refuse func(ctx context.Context, number string, p Progress) error
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
 	Instead string
 	// Trace is set for a definition, which declares no sections, consequences or finals.

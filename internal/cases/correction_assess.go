@@ -77,6 +77,11 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	if no := rules.FindFinal(a.patch.Members(), nil, past.progress); no != nil {
 		return impact{}, no
 	}
+	if rules.Refuse != nil {
+		if err := rules.Refuse(ctx, past.Case.Number, past.progress); err != nil {
+			return impact{}, err
+		}
+	}
 	if err := a.walkRecord(ctx); err != nil {
 		return impact{}, err
 	}

@@ -31,6 +31,9 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 	if n.What == "" && n.Version == "" || n.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(n) {
 		return e, nil
 	}
+	if superseded := a.intake.Corrections.Superseded; superseded != nil && slices.Contains(superseded(a.progress), n.Notice) {
+		return e, nil
+	}
 	was, err := a.writeNotice(ctx, a.was, n, later)
 	if err != nil {
 		return e, err

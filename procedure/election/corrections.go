@@ -23,6 +23,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		Clerical: []string{"seal"},
 		Names: []string{"people.name", "people.relative", "checks.name", "grounds.name", "unfit", "cleared", "pre_votes.name",
 			"ranking.name", "withdrawn", "deceased", "retired", "barred"},
+		Superseded: ListSupersededNotices, Refuse: i.refuseOtherCandidate,
 		Sections: [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen}, Rework: &procedure.Rework{}},

@@ -38,6 +38,12 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 	}
 }
 
+// ListSupersededNotices is the procedure.CorrectionRules.Superseded of a paper ballot.
+func ListSupersededNotices(p procedure.Progress) []string {
+	s, _ := electing.Fold(p.Events) // p has folded the same events
+	return s.SupersededNotices()
+}
+
 // ballotReader reads what a ballot takes from a form.
 type ballotReader struct{ electing.Hooks }
 

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/election/electing"
 )
 
 // ending is what a run has left behind, as people read it.
@@ -32,7 +33,9 @@ func (w *World) readEnding(states caseStates) ending {
 	e := ending{cases: map[string]caseEnding{}, registers: w.readRegisters()}
 	for _, number := range slices.Sorted(maps.Keys(states)) {
 		page := w.readPage(number)
-		e.cases[number] = caseEnding{states[number], page.Notices, w.readDocuments(states[number])}
+		replaced := listReplacedResults(page.Notices)
+		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool { return slices.Contains(replaced, n.ID) })
+		e.cases[number] = caseEnding{states[number], notices, w.readDocuments(states[number], replaced)}
 		if page.Contract != nil && page.Contract.ID != "" {
 			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
 		}
@@ -40,17 +43,32 @@ func (w *World) readEnding(states caseStates) ending {
 	return e
 }
 
+// listReplacedResults returns the ids of the result notices that precede a recount or a revised result. They are not corrected.
+func listReplacedResults(notices []cases.NoticeView) (replaced []string) {
+	var results []string
+	for _, n := range notices {
+		if n.What == electing.NoticeReopened || strings.Contains(n.Text, "本公告代替此前公布的") {
+			replaced = slices.Clone(results)
+		}
+		if n.What == electing.NoticeResult {
+			results = append(results, n.ID)
+		}
+	}
+	return replaced
+}
+
 func (w *World) readPage(number string) (page cases.CaseDetail) {
 	w.Auditor.Get("/cases/" + number).Into(&page)
 	return page
 }
 
-func (w *World) readDocuments(c caseState) map[string][]string {
+// readDocuments returns the sentences of a case's documents by kind, without the notices with the ids in replaced.
+func (w *World) readDocuments(c caseState, replaced []string) map[string][]string {
 	var listed struct{ Items []cases.DocumentView }
 	w.Auditor.Get("/cases/" + c.Number + "/documents").Into(&listed)
 	documents := map[string][]string{}
 	for _, d := range listed.Items {
-		if d.At.IsZero() {
+		if d.At.IsZero() || slices.Contains(replaced, c.Number+"."+d.ID) {
 			continue
 		}
 		if r := downloadPaper(w.Auditor, d); r.OK() {

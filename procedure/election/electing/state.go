@@ -83,6 +83,18 @@ func (s State) Standing() (counts []Count) {
 	return counts
 }
 
+// SupersededNotices returns the ids of the result notices whose counts no longer stand.
+func (s State) SupersededNotices() (ids []string) {
+	standing := s.Standing()
+	for _, c := range s.Counts {
+		next := slices.IndexFunc(s.Notices, func(n procedure.PostedNotice) bool { return n.Index > c.Index })
+		if next >= 0 && !slices.ContainsFunc(standing, func(o Count) bool { return o.Index == c.Index }) {
+			ids = append(ids, s.Notices[next].Notice)
+		}
+	}
+	return ids
+}
+
 // SinceCount returns the state with only those entries and exits of stages that follow the last count.
 func (s State) SinceCount() State {
 	counted := s.LastCount().Index

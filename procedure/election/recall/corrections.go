@@ -46,8 +46,9 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Stages: []string{Defence.Name}},
 			},
 		},
-		Finals:  slices.Concat(own, election.BallotFinals(hooks)),
-		Instead: "还没有公布结果的，请运行监控终止这件办件；再按正确的内容登记罢免要求",
+		Superseded: election.ListSupersededNotices,
+		Finals:     slices.Concat(own, election.BallotFinals(hooks)),
+		Instead:    "还没有公布结果的，请运行监控终止这件办件；再按正确的内容登记罢免要求",
 	}
 }
 

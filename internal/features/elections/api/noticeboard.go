@@ -51,6 +51,7 @@ type boardNotice struct {
 	Masked bool   // names are shortened to the surname
 	// Corrections are the anchors of the notices that correct it.
 	Corrections []string
+	Superseded  bool // its result no longer stands
 }
 
 // isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
@@ -100,6 +101,9 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
+	if err := s.markSuperseded(ctx, kase.Number, page.Notices); err != nil {
+		return err
+	}
 	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
 		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
 			return err
@@ -107,6 +111,16 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	}
 	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
 	return nil
+}
+
+// markSuperseded marks, in place, the notices of results that no longer stand.
+func (s *Service) markSuperseded(ctx context.Context, number string, notices []boardNotice) error {
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
+	superseded := state.SupersededNotices()
+	for i, n := range notices {
+		notices[i].Superseded = slices.Contains(superseded, n.ID)
+	}
+	return err
 }
 
 // readPollingRows returns the polling hours and places from the form. After a correction, the notice that announced them is outdated.

@@ -1,0 +1,64 @@
+package election
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// refuseOtherCandidate refuses a correction that puts another person in the place of a candidate on whom people have voted.
+func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p procedure.Progress) error {
+	opened, found := lastOpening(p)
+	before, after := readForm(p.Form).People, readForm(p.Corrected).People
+	if !found || len(before) != len(after) { // BallotFinals judge a list that gains or loses people
+		return nil
+	}
+	onBallot := readForm(opened.Form).People
+	for row, was := range before {
+		is := after[row]
+		if was.Name == is.Name && was.No == is.No || indexOfPerson(onBallot, was) < 0 {
+			continue
+		}
+		lines, err := i.Namesakes(ctx, number, []string{was.Name, is.Name})
+		if err != nil {
+			return err
+		}
+		isRival := !identity.SameName(was.Name, is.Name) && slices.ContainsFunc(before, func(o Person) bool { return o.matches(is.Name, is.No) })
+		if isRival || !isSamePerson(was, is, electing.IndexRoll(lines)) {
+			return procedure.Final{
+				Why:   "投票已经开始，姓名只能改写法，而把" + was.numberedName() + "改为" + is.numberedName() + "是换了一个人",
+				Basis: legalBasis(lawCommittee+"第十八条、第十九条", "T"),
+				Instead: "得票录到了别人名下的，请监票人要求重新清点，已经公布的点「更正计票单」，备案以后请发起「选举结果申诉」；" +
+					"选票上的人选有误的，公布结果以后由街道发起「认定选举无效」",
+			}.Refusal()
+		}
+	}
+	return nil
+}
+
+// isSamePerson reports whether two entries name one person: the same line of the roll or, if the roll lacks one of them, alike names.
+func isSamePerson(was, is Person, roll electing.RollIndex) bool {
+	wasLines, isLines := roll.Find(was.Name, was.No), roll.Find(is.Name, is.No)
+	if slices.ContainsFunc(isLines, func(l electing.RollLine) bool {
+		return slices.Contains(wasLines, l) || l.No == electing.RollNumber(was.No)
+	}) {
+		return true
+	}
+	return (len(wasLines) == 0 || len(isLines) == 0) && isRespelling(was.Name, is.Name)
+}
+
+// isRespelling reports whether two names have the same characters but for one in three, and at least one may differ.
+func isRespelling(a, b string) bool {
+	one, other := []rune(identity.BareName(a)), []rune(identity.BareName(b))
+	length, shared := max(len(one), len(other)), 0
+	for _, r := range one {
+		if at := slices.Index(other, r); at >= 0 {
+			other = slices.Delete(other, at, at+1)
+			shared++
+		}
+	}
+	return shared > 0 && length-shared <= max(1, length/3)
+}

@@ -90,8 +90,10 @@ type Command struct {
 	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
 	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: who can act on the task now, or the units that now have its missing post
 
-	Happened  *Happened  `json:"happened,omitempty"`  // of an answer whose step was taken on an earlier day
-	Confirmer *Confirmer `json:"confirmer,omitempty"` // who must confirm that day before the answer takes effect
+	Happened *Happened `json:"happened,omitempty"` // of an answer whose step was taken on an earlier day
+	// HeldFacts come with the confirmation of an earlier day, and replace the facts of the answer that has waited for it.
+	HeldFacts json.RawMessage `json:"held_facts,omitempty"`
+	Confirmer *Confirmer      `json:"confirmer,omitempty"` // who must confirm that day before the answer takes effect
 
 	Migrating  *Migrating  `json:"migrating,omitempty"`
 	Correction *Correction `json:"correction,omitempty"` // with ActCorrect, and with an answer that confirms it

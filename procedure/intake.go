@@ -104,6 +104,8 @@ type Filer struct {
 	Stage string // the stage at which the application is corrected
 	// Opened is when the case came to that stage; rounds that follow each other directly count as one. Zero: not known.
 	Opened time.Time
+	// Typed is set for an answer whose step happened on an earlier day: it is when the answer takes effect here.
+	Typed time.Time
 }
 
 // Check is the validation result of an application that is still being typed. Money is in fen (分).

@@ -223,6 +223,8 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	switch {
 	case cmd.Correction != nil:
 		c.correction.pending.last = cmd
+	case cmd.HeldFacts != nil:
+		c.correction.pending.renewFacts(cmd.HeldFacts)
 	case cmd.Amended != nil:
 		amends = c.applyForm(cmd, t.round.stage)
 		t.round.facts = cmd.Amended.Facts

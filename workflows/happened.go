@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"cmp"
+	"encoding/json"
 	"time"
 
 	"gongzhi/calendar"
@@ -25,6 +26,16 @@ func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
 		procedure.Proposal{CorrectedFields: fields, Task: t.id, Happened: cmd.Happened})
 	c.correction.pending = p
 	c.runDetached(func(k Case) { k.settleCorrection(p) })
+}
+
+// renewFacts replaces the facts of the answer that p holds back, if it has any. p may be nil.
+func (p *pendingCorrection) renewFacts(facts json.RawMessage) {
+	if p == nil || p.answer == nil || p.answer.Amended == nil {
+		return
+	}
+	amended := *p.answer.Amended
+	amended.Facts = facts
+	p.answer.Amended = &amended
 }
 
 // applyConfirmedAnswer applies the answer that p has held back, or drops it if the case has changed so that it is no longer valid.

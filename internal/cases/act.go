@@ -181,6 +181,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := s.addReassessment(ctx, m, t, &a); err != nil {
 		return a, err
 	}
+	if err := s.addHeldFacts(ctx, m, t, &a); err != nil {
+		return a, err
+	}
 	if err := s.addEarlierDay(ctx, m, t, b, &a); err != nil {
 		return a, err
 	}

@@ -151,6 +151,40 @@ func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b 
 	return err
 }
 
+// addHeldFacts adds to the confirmation of an earlier day the facts of the waiting answer, if the wait has changed them: the periods
+// that the answer announces run until as late as if it were typed now.
+func (s *Service) addHeldFacts(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
+	pending := m.Case.Correction
+	if pending == nil || pending.Task == "" || t.Stage != procedure.ConfirmationStage || a.Command.Answer != procedure.Agree {
+		return nil
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return err
+	}
+	proposal := past.events[pending.Seq-1]
+	if len(proposal.Fields) == 0 { // the answer has no form, and so no facts
+		return nil
+	}
+	var facts []json.RawMessage
+	for _, typed := range []time.Time{proposal.At, m.now} {
+		who := m.filerOfTask(m.findTask(pending.Task), pending.By)
+		who.Typed = typed
+		filing, _, err := past.intake.File(ctx, proposal.Fields, who, procedure.Happened{Day: pending.HappenedOn}.Time())
+		if procedure.AsError(err) != nil { // the answer keeps the facts with which it was accepted
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		facts = append(facts, filing.Facts)
+	}
+	if !procedure.IsSameJSON(facts[0], facts[1]) {
+		a.Command.HeldFacts = facts[1]
+	}
+	return nil
+}
+
 // withProposedDay returns the record r of a proposal, completed if the proposal is an answer with an earlier day.
 func withProposedDay(r CorrectionRecord, proposal procedure.Event) CorrectionRecord {
 	var p procedure.Proposal

@@ -201,7 +201,11 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 // correctionFiler returns the filer in whose name a form is corrected: the unit that filed the case, even if another holds the task.
 func (m Loaded) correctionFiler(t record.Task) procedure.Filer {
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
-	return m.filerOfTask(t, by)
+	who := m.filerOfTask(t, by)
+	if m.happened != nil {
+		who.Typed = m.now
+	}
+	return who
 }
 
 // filerOfTask is correctionFiler for the answer of by.

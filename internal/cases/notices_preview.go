@@ -135,7 +135,8 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 // simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It removes all
 // BallotCounted events and appends one for the extension's latest vote count, which it also returns (nil if there is none).
 func (s *Service) simulateEvents(ctx context.Context, m Loaded, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
-	answered := procedure.NewEvent(procedure.TaskAnswered, m.actTime(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
+	answered := procedure.NewEvent(procedure.TaskAnswered, m.now, procedure.SystemEngine, "",
+		procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer, Happened: m.happened})
 	answered.Note = strings.TrimSpace(in.Opinion)
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err

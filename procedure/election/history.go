@@ -62,9 +62,8 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 			return nil, err
 		}
 	}
-	h.progress.draft.RollTypedOn = s.rollTypedOn
 	for _, step := range s.steps {
-		if err := h.progress.recordStage(step.stage, step.on, step.electionDay); err != nil {
+		if err := h.progress.recordStage(step); err != nil {
 			return nil, err
 		}
 	}

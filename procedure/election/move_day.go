@@ -87,7 +87,7 @@ func (k *checker) checkMovedDay(h *history) error {
 
 // listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that would be too short.
 func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
-	if p, err = h.progress.afterStage(k.stage, k.today, day); err != nil {
+	if p, err = h.progress.afterStage(takenStep{stage: k.stage, on: k.today, electionDay: day}); err != nil {
 		return p, nil, err
 	}
 	plan, err := p.plan(day, k.today)

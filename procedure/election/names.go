@@ -37,7 +37,23 @@ func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.E
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	return procedure.Content{Body: f.noticeBody(n, s)}, err
+	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), blocks.Text(f.postingNote(n, s, before)))}, err
+}
+
+// postingNote returns the sentence that the notice n was posted on paper on an earlier day, or "". s is folded from the events before n.
+func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event) string {
+	if len(s.Answers) == 0 {
+		return ""
+	}
+	last := s.Answers[len(s.Answers)-1]
+	followsAnswer := slices.ContainsFunc(Facts{Partial: f.Partial}.noticeTemplates(), func(t noticeTemplate) bool {
+		return t.What == n.What && (t.After == last.Stage || t.After == Registered && last.Stage == Roll.Name)
+	})
+	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected })
+	if last.Happened == nil || !followsAnswer || followsCorrection {
+		return ""
+	}
+	return "张贴日期：" + last.Happened.Day.Long() + "。本公告事后才在平台发布；有期限的，以这里写的为准。"
 }
 
 // noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if the notice has none.

@@ -33,28 +33,28 @@ func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	return MakePlan(p.cal, p.draft, p.pack)
 }
 
-// afterStage returns a copy of p with stage answered today, for an election on day. Only stages from which a period runs change it.
-func (p progress) afterStage(stage string, today, day calendar.Date) (progress, error) {
-	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, stage) {
+// afterStage returns a copy of p with a further step taken. Only stages from which a period runs change it.
+func (p progress) afterStage(step takenStep) (progress, error) {
+	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, step.stage) {
 		return p, nil
 	}
 	p.draft.Chosen = maps.Clone(p.draft.Chosen)
-	err := p.recordStage(stage, today, day)
+	err := p.recordStage(step)
 	return p, err
 }
 
-// recordStage records that a stage ended on the date on, when day was the election day, and fixes the periods that it announces.
+// recordStage records that a stage has ended, and fixes the periods that it announces.
 // A moved election day removes the days of the steps that must be repeated.
-func (p *progress) recordStage(stage string, on, day calendar.Date) error {
-	chosen := p.draft.Chosen
+func (p *progress) recordStage(step takenStep) error {
+	chosen, stage, on, day := p.draft.Chosen, step.stage, step.on, step.electionDay
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
-		return p.fixWindows(on, day, registration)
+		return p.fixWindows(step, registration)
 	case SchemeStage:
-		return p.fixWindows(on, day, registration, nominations)
+		return p.fixWindows(step, registration, nominations)
 	case Roll.Name:
-		return p.recordRollPublication(on, day)
+		return p.recordRollPublication(step)
 	case MoveDay.Name, NewDay.Name:
 		delete(chosen, Place.Name) // their notices name the day
 		delete(chosen, Proxies.Name)
@@ -70,38 +70,51 @@ func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	return nil
 }
 
-// recordRollPublication records that the roll for an election on day was published on the date on. The first publication also stores
-// the nomination period's days; if the announced period began before on, it is planned again and p.shifted is set.
-func (p *progress) recordRollPublication(on, day calendar.Date) error {
-	chosen := p.draft.Chosen
-	p.draft.RollFor = day
+// recordRollPublication records that the roll was published. The first publication also stores
+// the nomination period's days; if the announced period began earlier, it is planned again and p.shifted is set.
+func (p *progress) recordRollPublication(step takenStep) error {
+	chosen, on := p.draft.Chosen, step.on
+	p.draft.RollFor, p.draft.RollTypedOn = step.electionDay, step.typedOn
 	if _, again := chosen[rollStep]; again {
 		chosen[RollAgain], p.draft.Renewed = on, true
 		return nil
 	}
 	chosen[rollStep] = on
-	if from, announced := chosen[nominations.from]; announced && from.Before(on) {
+	if from, announced := chosen[nominations.from]; announced && from.Before(laterOf(on, step.typedOn)) {
 		delete(chosen, nominations.from)
 		delete(chosen, nominations.to)
 		p.shifted = true
 	}
-	return p.fixWindows(on, day, nominations)
+	return p.fixWindows(step, nominations)
 }
 
-// fixWindows plans, as of the date on, an election on day, and stores each window's first and last day in p.draft.Chosen.
-func (p *progress) fixWindows(on, day calendar.Date, windows ...window) error {
-	if day.IsZero() {
+// fixWindows plans the election as of a step, and stores each window's first and last day in p.draft.Chosen. A window that was
+// announced on paper first begins as announced there, and ends no earlier than if it had been announced only here.
+func (p *progress) fixWindows(step takenStep, windows ...window) error {
+	if step.electionDay.IsZero() {
 		return nil
 	}
-	plan, err := p.plan(day, on)
-	for _, w := range windows {
-		for _, key := range []string{w.from, w.to} {
-			if s, planned := plan.Step(key); planned {
-				p.draft.Chosen[key] = s.Day
-			}
-		}
+	plan, err := p.plan(step.electionDay, step.on)
+	if err != nil {
+		return err
 	}
-	return err
+	for _, w := range windows {
+		from, planned := plan.Step(w.from)
+		if !planned {
+			continue
+		}
+		to, _ := plan.Step(w.to)
+		if !step.typedOn.IsZero() {
+			late, err := p.plan(step.electionDay, step.typedOn.AddDays(w.gap))
+			if err != nil {
+				return err
+			}
+			lateTo, _ := late.Step(w.to)
+			to.Day = laterOf(to.Day, lateTo.Day)
+		}
+		p.draft.Chosen[w.from], p.draft.Chosen[w.to] = from.Day, to.Day
+	}
+	return nil
 }
 
 // PlanFrom returns the schedule of a running election or by-election from its events, with the findings that can still be acted
@@ -118,7 +131,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	p := h.progress
 	if !other.IsZero() && other != f.Day {
 		f.Day = other
-		if p, err = p.afterStage(MoveDay.Name, today, other); err != nil {
+		if p, err = p.afterStage(takenStep{stage: MoveDay.Name, on: today, electionDay: other}); err != nil {
 			return procedure.DayPlan{}, err
 		}
 	}

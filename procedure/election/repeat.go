@@ -92,7 +92,7 @@ func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	if r.From != electing.FromCandidates {
 		return nil
 	}
-	return p.fixWindows(on, r.Day, nominations)
+	return p.fixWindows(takenStep{on: on, electionDay: r.Day}, nominations)
 }
 
 // isInherited reports whether a step is taken over from the void election. Objections to a republished roll are not.

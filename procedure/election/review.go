@@ -20,7 +20,7 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 		return procedure.Check{}, err
 	}
 	k := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
-		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted}
+		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted, typedOn: newTakenStep(who, now, f.Day).typedOn}
 	_, k.past = procedure.PastOf(ctx, who.Case)
 	if k.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
 		return procedure.Check{}, nil
@@ -44,7 +44,7 @@ func (k *checker) checkRemainingSteps(h *history) error {
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
 		return nil
 	}
-	p, err := h.progress.afterStage(stage, k.today, k.form.Day)
+	p, err := h.progress.afterStage(takenStep{stage, k.today, k.form.Day, k.typedOn})
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 		return facts, err
 	}
 	today := calendar.DateOf(now)
-	p, err := h.progress.afterStage(who.Stage, today, f.Day)
+	p, err := h.progress.afterStage(newTakenStep(who, now, f.Day))
 	if err != nil {
 		return facts, err
 	}

@@ -16,10 +16,9 @@ import (
 type State struct {
 	electing.State
 	// recorded is the form as the last answer has left it; zero while it is as it was filed.
-	recorded    Form
-	repeat      *Repeat       // nil: it repeats no void election
-	steps       []takenStep   // in order
-	rollTypedOn calendar.Date // see Draft.RollTypedOn
+	recorded Form
+	repeat   *Repeat     // nil: it repeats no void election
+	steps    []takenStep // in order
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll      Form
@@ -62,6 +61,17 @@ type State struct {
 type takenStep struct {
 	stage           string
 	on, electionDay calendar.Date
+	// typedOn is the day on which its notices were published here, if they were posted on paper before; otherwise zero.
+	typedOn calendar.Date
+}
+
+// newTakenStep returns the step that an answer takes at now, for an election on day.
+func newTakenStep(who procedure.Filer, now time.Time, day calendar.Date) takenStep {
+	step := takenStep{stage: who.Stage, on: calendar.DateOf(now), electionDay: day}
+	if !who.Typed.IsZero() {
+		step.typedOn = calendar.DateOf(who.Typed)
+	}
+	return step
 }
 
 // Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and counting,
@@ -83,10 +93,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	case procedure.Entered:
 		s.applyEntry(p.Stage)
 	case procedure.Left:
-		s.applyExit(p, calendar.DateOf(m.At))
-		if p.Stage == Roll.Name && p.Happened != nil {
-			s.rollTypedOn = calendar.DateOf(m.Typed)
-		}
+		s.applyExit(p, m)
 	case procedure.Counted:
 		s.last = lastTally(s.State)
 		s.decided = slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.State == rules.ElectionValid })
@@ -163,8 +170,8 @@ func (s *State) applyEntry(stage string) {
 	}
 }
 
-// applyExit updates the state for a stage that ended on a day, and appends the stage to s.steps if it counts for the plan.
-func (s *State) applyExit(left procedure.Left, on calendar.Date) {
+// applyExit updates the state for a stage that ended at a moment, and appends the stage to s.steps if it counts for the plan.
+func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	if left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return
 	}
@@ -185,7 +192,11 @@ func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 	case left.Stage == NewDay.Name:
 		s.voting = false
 	}
-	s.steps = append(s.steps, takenStep{left.Stage, on, s.recorded.Day})
+	step := takenStep{stage: left.Stage, on: calendar.DateOf(m.At), electionDay: s.recorded.Day}
+	if left.Happened != nil {
+		step.typedOn = calendar.DateOf(m.Typed)
+	}
+	s.steps = append(s.steps, step)
 }
 
 // noteNominees stores people in s.unreviewed, the list that the street is about to vet. New nominees get the nomination time at.

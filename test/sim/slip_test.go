@@ -26,6 +26,7 @@ var quickSlips = []struct {
 	{"bound-templates", 1025579491695, 2},
 	{"small", 97896977907, 4},
 	{"refusal", 675629522682, 5},
+	{"recall", 400, 3},
 }
 
 func TestASlipIsCaughtFinalOrCorrected(t *testing.T) {

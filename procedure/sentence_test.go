@@ -43,6 +43,7 @@ func TestSituationSay(t *testing.T) {
 	now := day(t, "2026-09-21").Add(10 * time.Hour)
 	street := Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: StreetOffice}
 	finance := Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: AdmissionMember}
+	civil := Holder{Unit: "XW-MZ", UnitName: "区民政局", Role: AdmissionMember}
 	left := func(n int) *calendar.Left { return &calendar.Left{Unit: calendar.Workday, N: n} }
 	escalated := time.Date(2026, 10, 12, 9, 0, 0, 0, calendar.Zone)
 	ask := func(h Holder, l *calendar.Left) Pending {
@@ -85,7 +86,7 @@ func TestSituationSay(t *testing.T) {
 			"现在等 **梧桐里街道办事处** 填报意见，**今天** 到期。", ToneNormal},
 		{"yellow", Situation{State: Running, Open: []Pending{yellow}},
 			"已黄牌：现在等 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，还剩 **1 个工作日**。", ToneYellow},
-		{"three side by side, and another stage", Situation{State: Running, Open: []Pending{ask(street, left(2)), ask(finance, left(2)), ask(street, left(2)), red}},
+		{"three side by side, and another stage", Situation{State: Running, Open: []Pending{ask(street, left(2)), ask(finance, left(2)), ask(civil, left(2)), red}},
 			"现在等 **梧桐里街道办事处**、**区财政局** 等 3 家 填报意见，**9月23日（周三）** 前，还剩 **2 个工作日**；另有 1 项待办。", ToneNormal},
 		{"one waits for a signer: the signer is named", Situation{State: Running, Open: []Pending{blocked, ask(finance, left(2))}},
 			"现在等 **区财政局** 填报意见，**9月23日（周三）** 前，还剩 **2 个工作日**；另有 1 项待办。", ToneNormal},

@@ -1,6 +1,7 @@
 package ballot_test
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -42,6 +43,7 @@ func TestReady(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			tc.kept.poll = cmp.Or(tc.kept.poll, &ballot.Poll{})
 			option, ok := tc.stage.Option(tc.answer)
 			require.True(t, ok)
 			err := ballot.CheckPrecondition(t.Context(), &tc.kept, "", option.Requires, tc.shown)

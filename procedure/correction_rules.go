@@ -22,6 +22,8 @@ type CorrectionRules struct {
 	Sections     [][]string
 	Consequences []Consequence
 	Finals       []Final
+	// FindConsequences returns further consequences for a case, which depend on other cases. It may be nil.
+	FindConsequences func(ctx context.Context, number string) ([]Consequence, error)
 	// FindFinals returns further points of no return of a case, which depend on data outside its record. It may be nil.
 	FindFinals func(ctx context.Context, number string) ([]Final, error)
 	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided again. They keep
@@ -44,6 +46,9 @@ type Trigger struct {
 	Once   Condition // nil: from the filing on
 }
 
+// CodeNotUndone is the code of the finding that carries a Consequence.Warning.
+const CodeNotUndone = "correction.not_undone"
+
 // Consequence is what follows from a correction beyond the general rules.
 type Consequence struct {
 	Trigger
@@ -51,6 +56,8 @@ type Consequence struct {
 	Rework *Rework
 	// Steps says in Chinese which steps an empty Rework adds or drops.
 	Steps string
+	// Warning says in Chinese what others have done with the wrong value, and the correction does not undo.
+	Warning string
 	// Evidence names, in Chinese, the paper that must be attached to the correction.
 	Evidence string
 	// Confirmer is a post that must confirm. Why is the Chinese reason that it is shown.

@@ -97,9 +97,10 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	if no := rules.FindFinal(a.Fields, facts, past.progress); no != nil {
 		return impact{}, no
 	}
-	consequences := slices.DeleteFunc(slices.Clone(rules.Consequences), func(c procedure.Consequence) bool {
-		return !c.Matches(a.Fields, facts, past.progress)
-	})
+	consequences, err := a.findConsequences(ctx, facts)
+	if err != nil {
+		return impact{}, err
+	}
 	a.section = rules.OpenSection(a.proc, a.progress.History)
 	if rules.Trace != nil {
 		if consequences, err = a.traceDefinition(ctx); err != nil {
@@ -112,11 +113,24 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	a.describeSteps(consequences)
 	for _, c := range consequences {
 		a.evidence = cmp.Or(a.evidence, c.Evidence)
+		if c.Warning != "" {
+			a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: procedure.CodeNotUndone, Message: c.Warning})
+		}
 	}
 	a.retractNotices()
 	a.Entries = append(a.affectedEntries(), a.Entries...)
 	a.Confirmers, err = a.findConfirmers(ctx, consequences)
 	return a.impact, err
+}
+
+// findConsequences returns the procedure's consequences that apply to the corrected fields, and to the facts that change.
+func (a *assessment) findConsequences(ctx context.Context, facts []string) (all []procedure.Consequence, err error) {
+	rules := a.intake.Corrections
+	if rules.FindConsequences != nil {
+		all, err = rules.FindConsequences(ctx, a.Case.Number)
+	}
+	doesNotApply := func(c procedure.Consequence) bool { return !c.Matches(a.Fields, facts, a.progress) }
+	return slices.DeleteFunc(slices.Concat(rules.Consequences, all), doesNotApply), err
 }
 
 // walkRecord assesses the entries and notices from the first slip on, and leaves both variants at the end of the record.

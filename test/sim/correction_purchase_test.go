@@ -341,6 +341,10 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 		require.Equal(t, procedure.Completed, c.Case.State)
 		require.NotContains(t, requireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
 		require.Contains(t, s.file(500, nil).Form()["assessment"], "合计 4,500.00 元")
+
+		preview := previewCorrection(c, c.W.Actor(c.Case.Unit, procedure.StreetOffice), Object{"amount": 4200_00})
+		require.True(t, preview.OK, "a later purchase of the same item does not forbid it")
+		requireWords(t, preview.Findings[len(preview.Findings)-1].Message, "后来的采购", "不随更正改变")
 	})
 }
 

@@ -43,7 +43,8 @@ func (s *slipRun) play() {
 	if !s.correctSlip() {
 		return
 	}
-	if s.made.closed && (!onCourse || s.made.preview.AffectsResult) {
+	othersKeepIt := slices.ContainsFunc(s.made.preview.Findings, func(f procedure.Finding) bool { return f.Code == procedure.CodeNotUndone })
+	if othersKeepIt || s.made.closed && (!onCourse || s.made.preview.AffectsResult) {
 		s.checkValuesOnly()
 		s.slip.Verdict = Corrected
 		return
@@ -238,7 +239,7 @@ func (s *slipRun) renewRoll(refused *tapedStep) *misfit {
 	return nil
 }
 
-// checkValuesOnly holds what is true of a case that the slip has ended otherwise: it gets the notices of the preview.
+// checkValuesOnly holds what is true if the slip has ended its case otherwise, or changed another case: it gets the notices of the preview.
 func (s *slipRun) checkValuesOnly() {
 	page := s.readPage(s.number)
 	for _, n := range s.made.preview.Notices {

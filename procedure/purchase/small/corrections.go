@@ -31,18 +31,14 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Trigger: procedure.Trigger{Fields: Procedure().Writable(""), Once: procedure.OncePassed(Review.Name)}, Confirmer: buyer, Why: reviewed},
 			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},
-		FindFinals: i.findFinals,
-		Instead:    "请在「" + Revision.Title + "」里填写正确的内容",
+		FindConsequences: i.warnOfLaterTiers,
+		FindFinals:       purchasing.FinalOnceRegistered(i, "title", "item", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"),
+		Instead:          "请在「" + Revision.Title + "」里填写正确的内容",
 	}
 }
 
-// findFinals returns the points of no return of what the contract ledger has copied, and of what later small purchases have added up.
-func (i intake) findFinals(ctx context.Context, number string) ([]procedure.Final, error) {
-	copied := []string{"title", "item", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"}
-	finals, err := purchasing.FinalOnceRegistered(i, copied...)(ctx, number)
-	if err != nil {
-		return nil, err
-	}
+// warnOfLaterTiers returns a warning for each later small purchase whose tier was found with the wrong value. It keeps that tier.
+func (i intake) warnOfLaterTiers(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
 	later, err := i.listLaterCases(ctx, number)
 	for _, other := range later {
 		changesTotal := func(p procedure.Progress) bool {
@@ -50,14 +46,12 @@ func (i intake) findFinals(ctx context.Context, number string) ([]procedure.Fina
 			is, err := Parse(p.Corrected)
 			return err == nil && amountCountedBy(other, was) != amountCountedBy(other, is)
 		}
-		finals = append(finals, procedure.Final{
+		warnings = append(warnings, procedure.Consequence{
 			Trigger: procedure.Trigger{Fields: []string{"item", "amount", "from"}, Once: changesTotal},
-			Why:     "后来的采购 " + other.Number + " 已经按这一品目原来的年度合计定档",
-			Basis:   procedure.Basis{Text: "本平台设定：同一品目按年度合计审批", Tag: "D"},
-			Instead: "请审批人退回修改，或者点「" + revise.Label + "」，按全年的合计重新审批；已经办结的，请写书面说明与档案一同保存",
+			Warning: "后来的采购 " + other.Number + " 是按这一品目原来的年度合计定档的，不随更正改变。请核对它是否需要重新报批。",
 		})
 	}
-	return finals, err
+	return warnings, err
 }
 
 // amountCountedBy returns what the application f adds to the year's total of another purchase.

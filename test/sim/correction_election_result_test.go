@@ -141,13 +141,13 @@ func TestOnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 
 func TestAnAlikeNameOnAnotherLineOfTheRollIsAnotherPerson(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilNominationOnRoll("王芳", "李明", "赵一", "赵二", "赵三", "赵四", "主佳")
+		e.untilNominationOnRoll("主丙")
 		e.untilFinal(scriptedPeople(scriptedNames...))
 		e.submit("final", Object{})
 		e.place("一站")
 		e.to("2026-11-22")
 
-		e.isFinal(e.organiser, Object{"people": renamed("主甲", "主佳")}, "换了一个人")
+		e.isFinal(e.organiser, Object{"people": renamed("主甲", "主丙")}, "换了一个人")
 		e.corrects(e.organiser, Object{"people": renamed("主甲", "主嘉")})
 	})
 }

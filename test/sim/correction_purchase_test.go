@@ -341,10 +341,6 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 		require.Equal(t, procedure.Completed, c.Case.State)
 		require.NotContains(t, requireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
 		require.Contains(t, s.file(500, nil).Form()["assessment"], "合计 4,500.00 元")
-
-		preview := previewCorrection(c, c.W.Actor(c.Case.Unit, procedure.StreetOffice), Object{"amount": 4200_00})
-		require.True(t, preview.OK, "a later purchase of the same item does not forbid it")
-		requireWords(t, preview.Findings[len(preview.Findings)-1].Message, "后来的采购", "不随更正改变")
 	})
 }
 
@@ -423,7 +419,9 @@ func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
 		second := s.file(4000, Object{"quotes": otherQuotes(4100, 4200)})
 		s.correctAndConfirm(first, Object{"quotes": otherQuotes(2900), "why_chosen": goodReason})
 		require.Contains(t, first.Form()["assessment"], assessment, "the later purchase does not count")
-		s.requireFinal(first, Object{"amount": 30_000_00}, second.Number)
+		preview := previewCorrection(first, s.w.Actor(first.Case.Unit, procedure.StreetOffice), Object{"amount": 2800_00})
+		require.True(t, preview.OK)
+		requireWords(t, preview.Findings[len(preview.Findings)-1].Message, second.Number, "不随更正改变")
 		s.correctAndConfirm(second, Object{"amount": 3900_00})
 	})
 }

@@ -109,7 +109,8 @@ func (w valueWriter) text(f formField, path string, value any) string {
 	case map[string]any:
 		var parts []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {
-			if column := f.Properties[name]; pruneEmpty(v[name]) != nil {
+			if pruneEmpty(v[name]) != nil {
+				column := f.Properties[name]
 				parts = append(parts, cmp.Or(column.Title, name)+"："+w.text(column, path+"."+name, v[name]))
 			}
 		}

@@ -117,7 +117,8 @@ func (c *Case) send(t *Turn) bool {
 	if offer.Needs.Form && c.W.disturbs(5) && c.overtype(t, body) {
 		return true
 	}
-	if c.W.model.Corrects && c.W.Upset(30) && c.answerOnEarlierDay(t, offer, body) {
+	hasEarlierDay := !offer.Needs.EarliestDay.IsZero()
+	if c.W.model.Corrects && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(t, offer, body) {
 		return true
 	}
 	var prepared *preparation

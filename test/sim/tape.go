@@ -17,7 +17,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store/db"
+	"gongzhi/store"
 )
 
 // databaseFile is the name of a world's SQLite database in its directory.
@@ -143,7 +143,7 @@ func (t *tape) begin(c *Client, q apiclient.Request) *tapedStep {
 	s.form, s.answers = body.Form, s.task.ID != "" && body.Action == procedure.ActAnswer
 	if s.form != nil && c.signIn != nil && (s.answers || q.Path == "/cases") {
 		s.snapshot = filepath.Join(t.dir, fmt.Sprintf("before-%d.db", w.requests))
-		if err := db.CopyFile(context.Background(), filepath.Join(t.dir, databaseFile), s.snapshot); err != nil {
+		if err := store.CopyFile(context.Background(), filepath.Join(t.dir, databaseFile), s.snapshot); err != nil {
 			s.snapshot = "" // the request is a repetition, and the file exists
 		}
 	}

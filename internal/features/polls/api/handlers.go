@@ -4,13 +4,13 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/server/rest"
 )
 
@@ -57,8 +57,10 @@ func (h *Handlers) renamePoll(ctx context.Context, c record.Case) error {
 	if err != nil {
 		return err
 	}
-	form, err := consent.Parse(raw)
-	if err != nil {
+	var form struct {
+		Estate string `json:"estate"`
+	}
+	if err := json.Unmarshal(raw, &form); err != nil {
 		return err
 	}
 	poll.Title, poll.Estate = c.Title, form.Estate

@@ -66,26 +66,26 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	a := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
 	a.by, a.wanted, a.Base = by, wanted, past.Case.Seq
-	past.progress.Corrected = rules.SpreadNames(past.form, wanted)
-	a.patch = procedure.NewPatch(past.form, past.progress.Corrected)
+	a.progress.Corrected = rules.SpreadNames(past.form, wanted)
+	a.patch = procedure.NewPatch(past.form, a.progress.Corrected)
 	a.noticeTexts = map[string]procedure.NoticeRecord{}
 	a.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
 	for _, slip := range slips {
 		a.Titles = record.AppendOnce(a.Titles, past.slipTitle(slip))
 	}
 	a.noteOpinions()
-	if no := rules.FindFinal(a.patch.Members(), nil, past.progress); no != nil {
+	if no := rules.FindFinal(a.patch.Members(), nil, a.progress); no != nil {
 		return impact{}, no
 	}
 	if rules.Refuse != nil {
-		if err := rules.Refuse(ctx, past.Case.Number, past.progress); err != nil {
+		if err := rules.Refuse(ctx, past.Case.Number, a.progress); err != nil {
 			return impact{}, err
 		}
 	}
 	if err := a.walkRecord(ctx); err != nil {
 		return impact{}, err
 	}
-	a.impact.form, past.progress.Corrected = a.is.form, a.is.form
+	a.impact.form, a.progress.Corrected = a.is.form, a.is.form
 	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
 	if i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(a.Fields, s.field) }); i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
@@ -94,7 +94,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	if err != nil {
 		return impact{}, err
 	}
-	if no := rules.FindFinal(a.Fields, facts, past.progress); no != nil {
+	if no := rules.FindFinal(a.Fields, facts, a.progress); no != nil {
 		return impact{}, no
 	}
 	consequences, err := a.findConsequences(ctx, facts)

@@ -114,7 +114,8 @@ func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string]
 			return err
 		}
 	}
-	t.unused = stage.Optional || s.Unused
+	isOfferedAgain := t.Round > 1 && p.timeline.isWaiting(stage.OptionalDuring)
+	t.unused = stage.Optional || s.Unused || isOfferedAgain
 	if t.unused {
 		return nil
 	}

@@ -29,6 +29,7 @@ type timeline struct {
 // span is a task or a wait.
 type span struct {
 	step, title string
+	what        string // of a wait
 	from, to    time.Time
 	endless     bool
 	of          *task
@@ -77,7 +78,7 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 			d.tasks[o.Task], d.spans = t, append(d.spans, &t.span)
 		case procedure.WaitOpened:
 			w := decodePayload[procedure.Waiting](d, e)
-			d.waits[w.Wait] = &span{step: d.nextStepID("wait:"+w.What, ""), title: w.For, from: e.At, endless: w.Until == nil}
+			d.waits[w.Wait] = &span{step: d.nextStepID("wait:"+w.What, ""), title: w.For, what: w.What, from: e.At, endless: w.Until == nil}
 			d.spans = append(d.spans, d.waits[w.Wait])
 		case procedure.WaitClosed:
 			if s := d.waits[decodePayload[procedure.Waiting](d, e).Wait]; s != nil {
@@ -126,6 +127,11 @@ func (d *timeline) openTasks() (tasks []*task) {
 		}
 	}
 	return tasks
+}
+
+// isWaiting reports whether a wait with the name what is open.
+func (d *timeline) isWaiting(what string) bool {
+	return what != "" && slices.ContainsFunc(d.spans, func(s *span) bool { return s.what == what && s.to.IsZero() })
 }
 
 // openDueDays returns the due day of each open task, by task.key.

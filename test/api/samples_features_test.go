@@ -364,7 +364,7 @@ func samples(w *servertest.World) map[string]sample {
 		"actOnCase":          {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
 		"caseCorrections":    {path: n + "/corrections", by: "member"},
 		"previewCorrection":  {path: n + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
-		"correctCase":        {path: n + "/corrections", by: "clerk", body: `{"values":{"title":"入户摸底"},"reason":"写错了"}`},
+		"correctCase":        {path: n + "/corrections", by: "clerk", prepare: nameFields, body: `{"values":{"title":"入户摸底"},"reason":"写错了"}`},
 		"withdrawCorrection": {path: n + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
 		"counts":             {path: "/tasks/counts", by: "member"},
@@ -552,6 +552,9 @@ func hasReset(w *servertest.World) {
 }
 
 // proposeCorrection leaves a correction by the applicant waiting for its confirmation.
+// nameFields gives the sample procedure a schema, without which no field can be corrected.
+func nameFields(w *servertest.World) { w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"}}}`) }
+
 func proposeCorrection(w *servertest.World) {
 	by := procedure.Actor{User: "clerk", Name: "孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
 	w.AppendEvents("XW-ZR-2026-014", procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))

@@ -54,20 +54,6 @@ export function previewQuery(number: string, schema: FieldSchema, draft: string)
   });
 }
 
-/** Sends a correction, and follows it to its end. */
-export function useCorrect(number: string) {
-  const client = useQueryClient();
-  const { header, answered } = useIdempotencyKey();
-  return useMutation({
-    mutationFn: async (body: Partial<Draft> & { ballot?: number; reason: string; files?: string[] }) => {
-      const params = { path: { number }, header: header(body) };
-      return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
-    },
-    onSuccess: answered,
-    onSettled: () => refresh(client, [number]),
-  });
-}
-
 /** Withdraws the correction that waits for its confirmation. */
 export function useWithdrawal(number: string) {
   const client = useQueryClient();

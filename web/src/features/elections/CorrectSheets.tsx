@@ -2,7 +2,7 @@ import { Alert, App, Button, Form, Input, Modal } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { ElectionBallot } from "../../api/types";
-import { useCorrect } from "../correct/api";
+import { useCorrect } from "../../api/useCorrect";
 
 /** Proposes the correction (更正) that has the count sheets of an announced ballot entered again. */
 export function CorrectSheets({ number, ballot }: { number: string; ballot: ElectionBallot }) {

@@ -1,0 +1,20 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../app/live";
+import { api, data } from "./client";
+import { awaitCommand } from "./command";
+import type { Schemas } from "./types";
+import { useIdempotencyKey } from "./useIdempotencyKey";
+
+/** Sends a correction, and follows it to its end. */
+export function useCorrect(number: string) {
+  const client = useQueryClient();
+  const { header, answered } = useIdempotencyKey();
+  return useMutation({
+    mutationFn: async (body: Schemas["CorrectionRequest"]) => {
+      const params = { path: { number }, header: header(body) };
+      return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
+    },
+    onSuccess: answered,
+    onSettled: () => refresh(client, [number]),
+  });
+}

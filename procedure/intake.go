@@ -35,6 +35,8 @@ type Intake struct {
 
 	// Open tasks.
 
+	// Brief returns what the decision of a stage needs. Without it, and for a definition, the fields are derived from the form's history.
+	Brief func(ctx context.Context, in Briefing) (Brief, error)
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
 	// letter. Each has the reason and what to do instead.
 	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)

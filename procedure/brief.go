@@ -1,0 +1,86 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"gongzhi/calendar"
+)
+
+// Brief is what the holder of a task needs for the decision: the result so far, findings, and the fields that the step is about. The
+// console, the task page and the approval form (审批表) all render it.
+type Brief struct {
+	Headline string        `json:"headline,omitempty" doc:"the result in one line: 选举有效，5 个名额已选满"`
+	Note     string        `json:"note,omitempty" doc:"one line below the headline"`
+	Tables   []ResultTable `json:"tables,omitempty"`
+	Findings Findings      `json:"findings,omitempty" doc:"doubts (warn), and checks that were passed (ok)"`
+	Fields   []string      `json:"fields,omitempty" doc:"the fields of the form that the step is about, in the order in which to show them"`
+	Links    []BriefLink   `json:"links,omitempty" doc:"the papers that belong to the result, and the pages on which the step's work is done"`
+}
+
+// ResultTable is a table of a Brief.
+type ResultTable struct {
+	Title   string         `json:"title,omitempty"`
+	Folded  bool           `json:"folded,omitempty" doc:"only the title is shown at first, so it sums up the rows"`
+	Columns []ResultColumn `json:"columns"`
+	BarHead string         `json:"bar_head,omitempty" doc:"the heading above the bars of the rows: 需 ≥ 527 票"`
+	Rows    []ResultRow    `json:"rows"`
+}
+
+// ResultColumn is a column of a ResultTable.
+type ResultColumn struct {
+	Title   string `json:"title"`
+	Numeric bool   `json:"numeric,omitempty"`
+	Main    bool   `json:"main,omitempty" doc:"it names the row"`
+}
+
+// ResultRow is a row of a ResultTable, with one cell for each column.
+type ResultRow struct {
+	Cells []string   `json:"cells"`
+	Bar   *ResultBar `json:"bar,omitempty"`
+}
+
+// ResultBar draws a count and its threshold as parts of a total.
+type ResultBar struct {
+	Value int64 `json:"value"`
+	Need  int64 `json:"need"`
+	Total int64 `json:"total"`
+}
+
+// BriefLink leads from a task to a page of the console.
+type BriefLink struct {
+	Label string `json:"label"`
+	Link  string `json:"link" doc:"page of the console"`
+}
+
+// Briefing is the input of Intake.Brief.
+type Briefing struct {
+	Number string
+	// Stage is the stage of the task. It is empty for the approval form, which shows the result of the whole case.
+	Stage string
+	// Form is the form in force, without the fields that the reader may not read. Events are complete, so a brief must not quote a
+	// private field from them.
+	Form   json.RawMessage
+	Events []Event
+	Today  calendar.Date
+}
+
+// AddRow appends a row without a bar.
+func (t *ResultTable) AddRow(cells ...string) { t.Rows = append(t.Rows, ResultRow{Cells: cells}) }
+
+// AddBarRow appends a row with a bar.
+func (t *ResultTable) AddBarRow(bar ResultBar, cells ...string) {
+	t.Rows = append(t.Rows, ResultRow{Cells: cells, Bar: &bar})
+}
+
+// AddTable appends a table, unless it has no rows.
+func (b *Brief) AddTable(t ResultTable) {
+	if len(t.Rows) > 0 {
+		b.Tables = append(b.Tables, t)
+	}
+}
+
+// AddLink appends a link whose path is formatted from format and args.
+func (b *Brief) AddLink(label, format string, args ...any) {
+	b.Links = append(b.Links, BriefLink{Label: label, Link: fmt.Sprintf(format, args...)})
+}

@@ -10,38 +10,38 @@ import (
 // Brief is what the holder of a task needs for the decision: the result so far, findings, and the fields that the step is about. The
 // console, the task page and the approval form (审批表) all render it.
 type Brief struct {
-	Headline string        `json:"headline,omitempty" doc:"the result in one line: 选举有效，5 个名额已选满"`
-	Note     string        `json:"note,omitempty" doc:"one line below the headline"`
-	Tables   []ResultTable `json:"tables,omitempty"`
-	Findings Findings      `json:"findings,omitempty" doc:"doubts (warn), and checks that were passed (ok)"`
-	Fields   []string      `json:"fields,omitempty" doc:"the fields of the form that the step is about, in the order in which to show them"`
-	Links    []BriefLink   `json:"links,omitempty" doc:"the papers that belong to the result, and the pages on which the step's work is done"`
+	Headline string       `json:"headline,omitempty" doc:"the result in one line: 选举有效，5 个名额已选满"`
+	Note     string       `json:"note,omitempty" doc:"one line below the headline"`
+	Tables   []BriefTable `json:"tables,omitempty"`
+	Findings Findings     `json:"findings,omitempty" doc:"doubts (warn), and checks that were passed (ok)"`
+	Fields   []string     `json:"fields,omitempty" doc:"the fields of the form that the step is about, in the order in which to show them"`
+	Links    []BriefLink  `json:"links,omitempty" doc:"the papers that belong to the result, and the pages on which the step's work is done"`
 }
 
-// ResultTable is a table of a Brief.
-type ResultTable struct {
-	Title   string         `json:"title,omitempty"`
-	Folded  bool           `json:"folded,omitempty" doc:"only the title is shown at first, so it sums up the rows"`
-	Columns []ResultColumn `json:"columns"`
-	BarHead string         `json:"bar_head,omitempty" doc:"the heading above the bars of the rows: 需 ≥ 527 票"`
-	Rows    []ResultRow    `json:"rows"`
+// BriefTable is a table of a Brief.
+type BriefTable struct {
+	Title   string        `json:"title,omitempty"`
+	Folded  bool          `json:"folded,omitempty" doc:"only the title is shown at first, so it sums up the rows"`
+	Columns []BriefColumn `json:"columns"`
+	BarHead string        `json:"bar_head,omitempty" doc:"the heading above the bars of the rows: 需 ≥ 527 票"`
+	Rows    []BriefRow    `json:"rows"`
 }
 
-// ResultColumn is a column of a ResultTable.
-type ResultColumn struct {
+// BriefColumn is a column of a BriefTable.
+type BriefColumn struct {
 	Title   string `json:"title"`
 	Numeric bool   `json:"numeric,omitempty"`
 	Main    bool   `json:"main,omitempty" doc:"it names the row"`
 }
 
-// ResultRow is a row of a ResultTable, with one cell for each column.
-type ResultRow struct {
-	Cells []string   `json:"cells"`
-	Bar   *ResultBar `json:"bar,omitempty"`
+// BriefRow is a row of a BriefTable, with one cell for each column.
+type BriefRow struct {
+	Cells []string  `json:"cells"`
+	Bar   *BriefBar `json:"bar,omitempty"`
 }
 
-// ResultBar draws a count and its threshold as parts of a total.
-type ResultBar struct {
+// BriefBar draws a count and its threshold as parts of a total.
+type BriefBar struct {
 	Value int64 `json:"value"`
 	Need  int64 `json:"need"`
 	Total int64 `json:"total"`
@@ -66,15 +66,15 @@ type Briefing struct {
 }
 
 // AddRow appends a row without a bar.
-func (t *ResultTable) AddRow(cells ...string) { t.Rows = append(t.Rows, ResultRow{Cells: cells}) }
+func (t *BriefTable) AddRow(cells ...string) { t.Rows = append(t.Rows, BriefRow{Cells: cells}) }
 
 // AddBarRow appends a row with a bar.
-func (t *ResultTable) AddBarRow(bar ResultBar, cells ...string) {
-	t.Rows = append(t.Rows, ResultRow{Cells: cells, Bar: &bar})
+func (t *BriefTable) AddBarRow(bar BriefBar, cells ...string) {
+	t.Rows = append(t.Rows, BriefRow{Cells: cells, Bar: &bar})
 }
 
 // AddTable appends a table, unless it has no rows.
-func (b *Brief) AddTable(t ResultTable) {
+func (b *Brief) AddTable(t BriefTable) {
 	if len(t.Rows) > 0 {
 		b.Tables = append(b.Tables, t)
 	}

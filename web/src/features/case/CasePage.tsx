@@ -23,8 +23,6 @@ import { SimilarCases } from "../lists/SimilarCases";
 import { ActionPanel } from "./ActionPanel";
 import { ArchiveTab } from "./ArchiveTab";
 import { CaseObjections } from "../act/CaseObjections";
-import { DaysTab } from "./DaysTab";
-import { DeadlineTab } from "./DeadlineTab";
 import { LinkedCases } from "./LinkedCases";
 import { MaterialTab } from "./MaterialTab";
 import { NoticeTab } from "./NoticeTab";
@@ -37,7 +35,7 @@ import { VerifyBadge } from "./VerifyBadge";
 import { Waiting } from "./Waiting";
 import "./case.css";
 
-const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
+const CaseFlow = lazy(() => import("../flow/CaseFlow"));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 const tabs = [
@@ -88,12 +86,10 @@ function CaseView({ detail }: { detail: CaseDetail }) {
     }
   }, [wanted, detail.actions, set]);
 
-  const forecast = (
-    <div className="tab-pad">
-      <Suspense>
-        <CaseForecast number={c.number} />
-      </Suspense>
-    </div>
+  const flow = (
+    <Suspense>
+      <CaseFlow number={c.number} selected={search.get("step") ?? undefined} onSelect={(step) => set({ step })} />
+    </Suspense>
   );
   return (
     <>
@@ -152,15 +148,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
               onChange={(key) => set({ tab: key === "events" ? undefined : key })}
               items={[
                 { key: "events", label: "经过", children: <Timeline number={c.number} /> },
-                ...(detail.procedure.planned
-                  ? [{ key: "days", label: "日程", children: <DaysTab number={c.number} /> }]
-                  : []),
-                {
-                  key: "deadlines",
-                  label: `期限 ${detail.deadlines.length || ""}`,
-                  children: <DeadlineTab detail={detail} />,
-                },
-                ...(c.closed_at ? [] : [{ key: "forecast", label: "试算", children: forecast }]),
+                { key: "deadlines", label: "流程", children: flow },
                 {
                   key: "materials",
                   label: `材料 ${detail.filing.attachments.length || ""}`,

@@ -1,46 +1,35 @@
 import { Button } from "antd";
 import { useState } from "react";
-import type { CaseDetail, Deadline } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import type { Deadline } from "../../api/types";
+import { Loaded } from "../../components/Loaded";
 import { DueTag } from "../../components/Tags";
 import { moment, shortDay } from "../../lib/dates";
 import { tags, units } from "../../lib/names";
 import { useLedger } from "./api";
 import { LedgerTable } from "./LedgerTable";
-import { TimeBars } from "./TimeBars";
+import "./clocks.css";
 
-export function DeadlineTab({ detail }: { detail: CaseDetail }) {
-  if (detail.deadlines.length === 0) {
-    return <EmptyState title="这件事还没有期限" hint="环节开始计时后，每个期限和它逐日的计算过程会列在这里。" />;
-  }
-  const order = { running: 0, paused: 1, stopped: 2 } as Record<string, number>;
-  const sorted = [...detail.deadlines].sort(
+const order: Record<string, number> = { running: 0, paused: 1, stopped: 2 };
+
+/** Lists deadlines of a case, the running ones first. The ledger of the first is open from the start. */
+export function Clocks({ number, of }: { number: string; of: Deadline[] }) {
+  const sorted = [...of].sort(
     (a, b) =>
       (order[a.state] ?? 3) - (order[b.state] ?? 3) || (a.deadline.due ?? "").localeCompare(b.deadline.due ?? ""),
   );
   return (
-    <>
-      <div className="tab-pad">
-        {detail.waits
-          .filter((w) => !w.closed && w.until)
-          .map((w) => (
-            <p key={w.wait}>现在等{w.for}，日期见上面的「现在等谁」。这段时间不是办理期限，不在下图里。</p>
-          ))}
-        <TimeBars of={detail.deadlines} />
-      </div>
-      <ul className="clocks">
-        {sorted.map((d, i) => (
-          <Clock key={d.clock} of={d} detail={detail} first={i === 0} />
-        ))}
-      </ul>
-    </>
+    <ul>
+      {sorted.map((d, i) => (
+        <Clock key={d.clock} of={d} number={number} first={i === 0} />
+      ))}
+    </ul>
   );
 }
 
 /** One deadline: how it is reckoned, where it comes from, and its ledger day by day. */
-function Clock({ of: d, detail, first }: { of: Deadline; detail: CaseDetail; first: boolean }) {
+function Clock({ of: d, number, first }: { of: Deadline; number: string; first: boolean }) {
   const [open, setOpen] = useState(first);
-  const ledger = useLedger(detail.case.number, d.clock, open);
+  const ledger = useLedger(number, d.clock, open);
   const { period } = d.deadline.rule;
   const paused = (d.deadline.pauses ?? []).find((p) => !p.to);
   return (

@@ -4,13 +4,13 @@ import { Loaded } from "../../components/Loaded";
 import { useDays } from "./api";
 
 /** Every day of the case, from the first to the last, with what the law has against it. */
-export function DaysTab({ number }: { number: string }) {
+export function Days({ number }: { number: string }) {
   return (
     <Loaded query={useDays(number)} rows={10}>
       {({ line, findings }) => {
         const against = findings.filter((f) => f.level === "block");
         return (
-          <div className="stack days-tab">
+          <div className="stack">
             {against.length > 0 && (
               <Alert
                 type="warning"

@@ -1,0 +1,20 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+
+/** Every day of a case that is planned from one. */
+export function useDays(number: string) {
+  return useQuery({
+    queryKey: keys.case(number, "days"),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/days", { params: { path: { number } } })),
+  });
+}
+
+/** One clock with its day-by-day ledger, which the page asks for only when it is opened. */
+export function useLedger(number: string, clock: string, enabled: boolean) {
+  return useQuery({
+    queryKey: keys.case(number, `deadline:${clock}`),
+    enabled,
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/deadlines/{clock}", { params: { path: { number, clock } } })),
+  });
+}

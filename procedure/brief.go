@@ -3,8 +3,10 @@ package procedure
 import (
 	"encoding/json"
 	"fmt"
+	"net/url"
 
 	"gongzhi/calendar"
+	"gongzhi/rules"
 )
 
 // Brief is what the holder of a task needs for the decision: the result so far, findings, and the fields that the step is about. The
@@ -14,8 +16,9 @@ type Brief struct {
 	Note     string       `json:"note,omitempty" doc:"one line below the headline"`
 	Tables   []BriefTable `json:"tables,omitempty"`
 	Findings Findings     `json:"findings,omitempty" doc:"doubts (warn), and checks that were passed (ok)"`
-	Fields   []string     `json:"fields,omitempty" doc:"the fields of the form that the step is about, in the order in which to show them"`
+	Fields   []string     `json:"fields,omitempty" doc:"the fields of the form that the step is about"`
 	Links    []BriefLink  `json:"links,omitempty" doc:"the papers that belong to the result, and the pages on which the step's work is done"`
+	Basis    string       `json:"basis,omitempty" doc:"replaces the legal basis of the stage, if this case falls under another law"`
 }
 
 // BriefTable is a table of a Brief.
@@ -83,4 +86,49 @@ func (b *Brief) AddTable(t BriefTable) {
 // AddLink appends a link whose path is formatted from format and args.
 func (b *Brief) AddLink(label, format string, args ...any) {
 	b.Links = append(b.Links, BriefLink{Label: label, Link: fmt.Sprintf(format, args...)})
+}
+
+// AddPaper appends a link to a case's documents of one kind.
+func (b *Brief) AddPaper(label, kind, number string) {
+	b.AddLink(label, "/print/documents?%s", url.Values{"kind": {kind}, "case": {number}}.Encode())
+}
+
+// NewTestTable returns a table for the thresholds of a vote. Its rows come from AddTest.
+func NewTestTable() BriefTable {
+	return BriefTable{Columns: []BriefColumn{{Title: "计得", Main: true}, {Title: "须达到"}, {Title: "结论"}}}
+}
+
+// AddTest appends a row to a table from NewTestTable: a fraction in words, the least that meets the threshold, and whether it is met.
+func (t *BriefTable) AddTest(bar BriefBar, fraction, least string) {
+	verdict := "未达到"
+	if bar.Value >= bar.Need {
+		verdict = "达到"
+	}
+	t.AddBarRow(bar, fraction, least, verdict)
+}
+
+// MeetingBrief returns the result of a meeting of residents or their representatives. It is empty if none is recorded.
+func MeetingBrief(m rules.Meeting, held calendar.Date) (b Brief) {
+	switch {
+	case m.Eligible == 0 || m.Present == 0:
+		return b
+	case m.Adopted():
+		b.Headline = m.Body.Name() + "已经通过"
+	case m.Valid():
+		b.Headline = m.Body.Name() + "没有通过"
+	default:
+		b.Headline = "到会人数不够，" + m.Body.Name() + "不成立"
+	}
+	if !held.IsZero() {
+		b.Note = held.Long() + "开会"
+	}
+	table := NewTestTable()
+	add := func(what string, part, whole int64, ratio rules.Ratio) {
+		bar := BriefBar{Value: part, Need: ratio.Least(whole), Total: whole}
+		table.AddTest(bar, fmt.Sprintf("%s %s/%s 人", what, rules.Thousands(part), rules.Thousands(whole)), rules.Thousands(bar.Need)+" 人")
+	}
+	add("到会", m.Present, m.Eligible, m.Quorum())
+	add("同意", m.Yes, m.Present, rules.MoreThanHalf)
+	b.AddTable(table)
+	return b
 }

@@ -60,7 +60,7 @@ func (v Verdict) Headline() string {
 
 // Fraction formats what t compared, without the percentage: 同意 45/59 人.
 func (t TestResult) Fraction(c Counting) string {
-	who, part := "同意", formatThousands(t.Left)
+	who, part := "同意", Thousands(t.Left)
 	if t.Quorum() {
 		who = "参与"
 	}
@@ -166,15 +166,16 @@ func formatShare(m Measure, part, whole int64) string {
 	if m == Area {
 		return fmt.Sprintf("%s（%s/%s 平方米）", PercentFloor(part, whole), formatArea(part), formatArea(whole))
 	}
-	return fmt.Sprintf("%s（%s/%s）", PercentFloor(part, whole), formatThousands(part), formatThousands(whole))
+	return fmt.Sprintf("%s（%s/%s）", PercentFloor(part, whole), Thousands(part), Thousands(whole))
 }
 
 // formatArea formats an area given in 0.01 m² as m²: 5,440.00.
 func formatArea(area int64) string {
-	return fmt.Sprintf("%s.%02d", formatThousands(area/100), area%100)
+	return fmt.Sprintf("%s.%02d", Thousands(area/100), area%100)
 }
 
-func formatThousands(n int64) string {
+// Thousands formats a count that is not negative, with a comma between groups of three digits: 1,260.
+func Thousands(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder
 	for i, d := range digits {

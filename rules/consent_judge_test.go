@@ -201,7 +201,7 @@ func TestJudgeShowsIntegers(t *testing.T) {
 	require.Equal(t, "68.00%（5,440.00/8,000.00 平方米）", v.Tests[1].Shown)
 	require.Equal(t, "66.17%（3,600.00/5,440.00 平方米）", v.Tests[3].Shown)
 	for n, want := range map[int64]string{0: "0", 999: "999", 1000: "1,000", 1_000_000: "1,000,000", math.MaxInt64: "9,223,372,036,854,775,807"} {
-		require.Equal(t, want, formatThousands(n))
+		require.Equal(t, want, Thousands(n))
 	}
 	require.Equal(t, "0.05", formatArea(5))
 }

@@ -42,9 +42,9 @@ func (m Measure) formatAmount(n int64, c Counting) string {
 		return formatArea(n) + " 平方米"
 	}
 	if c == ByHousehold {
-		return formatThousands(n) + " 户"
+		return Thousands(n) + " 户"
 	}
-	return formatThousands(n) + " 人"
+	return Thousands(n) + " 人"
 }
 
 // Text formats the weight in Chinese: 87 人、专有部分面积 8,000.00 平方米; 1,640 户.

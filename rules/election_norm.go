@@ -20,7 +20,7 @@ func (t ElectionTest) String() string {
 	if t.Pass {
 		verdict = "达到"
 	}
-	return fmt.Sprintf("%s/%s，须%s，%s", formatThousands(t.Part), formatThousands(t.Whole), t.Ratio, verdict)
+	return fmt.Sprintf("%s/%s，须%s，%s", Thousands(t.Part), Thousands(t.Whole), t.Ratio, verdict)
 }
 
 // threshold is a ratio that a law requires, with its rule id and article.

@@ -105,16 +105,16 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 		return f // nothing can be compared with such numbers
 	}
 	if s.Issued > k.voters {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）", formatThousands(s.Issued), k.who, formatThousands(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）", Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > k.voters {
-		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）", formatThousands(s.SignedIn), k.who, formatThousands(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）", Thousands(s.SignedIn), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > 0 && s.Issued > s.SignedIn {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）", formatThousands(s.Issued), formatThousands(s.SignedIn), k.turnout)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）", Thousands(s.Issued), Thousands(s.SignedIn), k.turnout)
 	}
 	if s.Returned > s.Issued {
-		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）", formatThousands(s.Returned), formatThousands(s.Issued), k.marks)
+		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）", Thousands(s.Returned), Thousands(s.Issued), k.marks)
 		f[len(f)-1].Voids = true
 	}
 	for _, c := range k.contests {
@@ -137,7 +137,7 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 	valid := returned - o.Void // blank ones included
 	named := valid - o.Blank
 	if named < 0 {
-		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）", label, formatThousands(o.Void), formatThousands(o.Blank), formatThousands(returned), k.marks)
+		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）", label, Thousands(o.Void), Thousands(o.Blank), Thousands(returned), k.marks)
 		return
 	}
 	marks := int64(0)
@@ -148,15 +148,15 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 		}
 		if v.For > named {
 			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s得 %s 票，选了人的有效票只有 %s 张，一张只能给一人计一票（%s）",
-				label, v.Name, formatThousands(v.For), formatThousands(named), k.turnout)
+				label, v.Name, Thousands(v.For), Thousands(named), k.turnout)
 		} else if all := v.For + v.Against + v.Abstain; all > valid {
 			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s的赞成、反对、弃权共 %s 票，有效票只有 %s 张，一张只能计一次（%s）",
-				label, v.Name, formatThousands(all), formatThousands(valid), k.turnout)
+				label, v.Name, Thousands(all), Thousands(valid), k.turnout)
 		}
 	}
 	if marks > c.Seats*named {
 		f.add(CodeSheetMarks, c.Office, "", "%s：共选了 %s 人次，有效票 %s 张、每张至多选 %d 人，只能有 %s 人次（%s）",
-			label, formatThousands(marks), formatThousands(named), c.Seats, formatThousands(c.Seats*named), k.marks)
+			label, Thousands(marks), Thousands(named), c.Seats, Thousands(c.Seats*named), k.marks)
 	}
 }
 
@@ -178,7 +178,7 @@ func CheckMobileBox(s CountSheet, voters int64) []Fault {
 	var f faults
 	if s.Returned > voters {
 		f.add(CodeSheetReturned, "", "", "流动票箱收回选票 %s 张，公布的流动投票人只有 %s 人：这个票箱的选票无效（海南的村民委员会选举规则第二十九条）",
-			formatThousands(s.Returned), formatThousands(voters))
+			Thousands(s.Returned), Thousands(voters))
 		f[0].Voids = true
 	}
 	return f

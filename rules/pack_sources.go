@@ -76,9 +76,9 @@ func (f Figure) formatValue(value int64) string {
 		}
 		return calendar.Period{N: int(value), Unit: calendar.Unit(f.Unit)}.String()
 	case UnitPercent:
-		return formatThousands(value) + "%"
+		return Thousands(value) + "%"
 	case UnitYuan:
-		return formatThousands(value) + " 元"
+		return Thousands(value) + " 元"
 	case UnitStated:
 		return "以载明的为准"
 	case UnitFlag:
@@ -87,5 +87,5 @@ func (f Figure) formatValue(value int64) string {
 	if value >= 0 && value < int64(len(f.Choices)) {
 		return f.Choices[value]
 	}
-	return formatThousands(value)
+	return Thousands(value)
 }

@@ -39,7 +39,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 		want = "人数或者面积有一项达到 20% 即可"
 	}
 	v.Text = fmt.Sprintf("联名 %s 人，占 %s 人的 %s，%s；联名面积 %s 平方米，占 %s 平方米的 %s，%s。%s。",
-		formatThousands(p.Signed.Heads), formatThousands(p.All.Heads), formatShare(Heads, p.Signed.Heads, p.All.Heads), describeFifth(v.Heads),
+		Thousands(p.Signed.Heads), Thousands(p.All.Heads), formatShare(Heads, p.Signed.Heads, p.All.Heads), describeFifth(v.Heads),
 		formatArea(p.Signed.Area), formatArea(p.All.Area), formatShare(Area, p.Signed.Area, p.All.Area), describeFifth(v.Area), want)
 	return v, nil
 }
@@ -55,5 +55,5 @@ func describeFifth(met bool) string {
 // String formats the signers for a notice: 18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）.
 func (p Petition) String() string {
 	return fmt.Sprintf("%s 人（全体 %s 人）、%s 平方米（全体 %s 平方米）",
-		formatThousands(p.Signed.Heads), formatThousands(p.All.Heads), formatArea(p.Signed.Area), formatArea(p.All.Area))
+		Thousands(p.Signed.Heads), Thousands(p.All.Heads), formatArea(p.Signed.Area), formatArea(p.All.Area))
 }

@@ -62,9 +62,9 @@ func CheckMoney(what string, fen int64) error {
 // Yuan formats fen as yuan without any rounding: 960000 → 9,600.00.
 func Yuan(fen int64) string {
 	if fen < 0 { // negate the parts: math.MinInt64 itself cannot be negated
-		return fmt.Sprintf("-%s.%02d", formatThousands(-(fen / 100)), -(fen % 100))
+		return fmt.Sprintf("-%s.%02d", Thousands(-(fen / 100)), -(fen % 100))
 	}
-	return fmt.Sprintf("%s.%02d", formatThousands(fen/100), fen%100)
+	return fmt.Sprintf("%s.%02d", Thousands(fen/100), fen%100)
 }
 
 func atLeastPercent(p int64) Ratio { return Ratio{Num: p, Den: 100} }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen } from "./access.mjs";
-import { choose, chooseUnit, enter, go, serving, shot, told } from "./browser.mjs";
+import { byMenu, choose, chooseUnit, enter, go, serving, shot, told } from "./browser.mjs";
 
 const at = serving();
 
@@ -291,7 +291,7 @@ describe("the states of a list", () => {
         await held;
         await route.abort();
       });
-      await page.getByRole("navigation", { name: "主菜单" }).getByRole("link", { name: "办件" }).click();
+      await byMenu(page, "办件");
       await page.locator("main [aria-busy='true']").waitFor();
       await shot(page, "loading");
       answer();

@@ -262,6 +262,15 @@ export async function go(page, path) {
   await page.locator("main:not([data-left])").waitFor();
 }
 
+/** Goes to a page as a user does, at any width: by an entry of the menu, and then by one of its views. */
+export async function byMenu(page, entry, view) {
+  const menu = (name) => page.getByRole("navigation", { name, exact: true });
+  await menu("主菜单").getByRole("link", { name: entry }).click();
+  if (view) {
+    await menu(entry).getByRole("link", { name: view, exact: true }).click();
+  }
+}
+
 /** The small sentence that comes and goes at the top of the page. */
 export async function told(page, text) {
   await page.locator(".ant-message-notice", { hasText: text }).first().waitFor();

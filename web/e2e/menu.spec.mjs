@@ -1,8 +1,8 @@
-// The menu on a phone: whoever may open a page reaches it from the bottom of the screen.
+// The menu: whoever may open a page reaches it, at the desk and from the bottom of a phone.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { violations } from "./access.mjs";
-import { enter, overflow, serving, shot } from "./browser.mjs";
+import { byMenu, enter, overflow, serving, shot } from "./browser.mjs";
 
 /** One account of each post. */
 let posts;
@@ -13,69 +13,67 @@ const at = serving(async (url) => {
   assert.ok(posts.length > 10, "the demonstration has people in most posts");
 });
 
-const paths = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
-const bar = (page) => page.getByRole("navigation", { name: "常用入口" });
-const sheet = (page) => page.getByRole("navigation", { name: "更多入口" });
-const more = (page) => bar(page).getByRole("button", { name: "更多" });
+const menu = (page, name = "主菜单") => page.getByRole("navigation", { name, exact: true });
+const current = (page, name) => menu(page, name).locator("[aria-current]");
+const paths = (nav) => nav.getByRole("link").evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 
-/** What is in the bar, and in the sheet behind its last entry, if it has one. The sheet stays open. */
-async function reachable(page) {
-  const inBar = await paths(bar(page).getByRole("link"));
-  if ((await more(page).count()) === 0) {
-    return [inBar, []];
-  }
-  await more(page).click();
-  await sheet(page).waitFor();
-  return [inBar, await paths(sheet(page).getByRole("link"))];
-}
-
-/** Goes to a page of the menu by touch alone. */
-async function go(page, path) {
-  const link = `a[href="${path}"]`;
-  if ((await bar(page).locator(link).count()) === 0) {
-    await more(page).click();
-    await sheet(page).locator(link).click();
-    await sheet(page).waitFor({ state: "hidden" });
-  } else {
-    await bar(page).locator(link).click();
-  }
-  await page.waitForURL((url) => url.pathname === path || url.pathname.startsWith(`${path}/`));
+/** Follows a link of a menu, and waits for its page. */
+async function follow(page, nav, path) {
+  await nav.locator(`a[href="${path}"]`).click();
+  await nav.locator(`a[href="${path}"][aria-current]`).waitFor();
   await page.locator("main h1").first().waitFor();
+  assert.ok((await overflow(page)) <= 0, `${path} is wider than the screen`);
 }
 
-describe("the menu on a phone", () => {
-  it("holds every page of everybody's menu, each once", () =>
+describe("the menu", () => {
+  it("has at most seven entries for everybody, and all fit the narrowest phone", () =>
     at.visit("phone", async (page) => {
+      await page.setViewportSize({ width: 320, height: 640 });
       for (const [role, login] of posts) {
         await enter(page, login);
-        const { menu } = await (await page.context().request.get("/api/v1/session")).json();
-        const [inBar, inSheet] = await reachable(page);
-        // Five have room, and then there is nothing more.
-        assert.equal(inBar.length, menu.length <= 5 ? menu.length : 4, role);
-        const side = await paths(page.locator(".side a"));
-        assert.equal(side.length, menu.length, `${role}: every page that the server names`);
-        assert.deepEqual([...inBar, ...inSheet].sort(), side.sort(), role);
+        assert.ok((await paths(menu(page))).filter((path) => path !== "/launch").length <= 7, role);
+        const last = await menu(page).getByRole("link").last().boundingBox();
+        assert.ok(last.x + last.width <= 320.5, role);
       }
     }));
 
-  for (const login of ["ops.bai", "admin.shui", "tjj.sun"]) {
-    it(`leads ${login} to each of them`, () =>
+  for (const [login, reached] of [
+    ["ops.bai", ["/ops", "/registers"]],
+    ["admin.shui", ["/definitions", "/admin/sign-in"]],
+    ["jd01.jin", ["/launch", "/polls", "/elections", "/contracts", "/deadlines"]],
+  ]) {
+    it(`leads ${login} to each page on a phone`, () =>
       at.visit("phone", async (page) => {
         await enter(page, login);
-        const [inBar, inSheet] = await reachable(page);
         await shot(page, `menu-${login}`);
-        assert.ok((await overflow(page)) <= 0, "wider than a phone");
         assert.deepEqual(await violations(page), []);
-        await page.keyboard.press("Escape");
-        await sheet(page).waitFor({ state: "hidden" });
-        for (const path of [...inBar, ...inSheet]) {
-          await go(page, path);
-          assert.ok((await overflow(page)) <= 0, `${path} is wider than a phone`);
+        const seen = [];
+        const views = page.locator("nav.views");
+        for (const entry of await paths(menu(page))) {
+          await follow(page, menu(page), entry);
+          seen.push(entry);
+          for (const view of await paths(views)) {
+            await follow(page, views, view);
+            seen.push(view);
+          }
         }
-        // The last one is in the sheet: the bar shows that one is there.
-        await bar(page).locator("button.entry-on", { hasText: "更多" }).waitFor();
+        assert.deepEqual(
+          reached.filter((path) => !seen.includes(path)),
+          [],
+        );
       }));
   }
+
+  it("marks the entry and the view of an address", () =>
+    at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", "/admin/connections");
+      assert.equal(await current(page).innerText(), "管理");
+      assert.equal(await current(page, "管理").innerText(), "系统对接");
+      await page.getByRole("tab", { name: "发出", selected: true }).waitFor();
+      assert.deepEqual(await violations(page), []);
+      await byMenu(page, "清单和台账", "台账");
+      await page.waitForURL("**/registers");
+    }));
 
   it("leads an operator on to the pages behind 运行监控", () =>
     at.visit("phone", async (page) => {
@@ -84,12 +82,12 @@ describe("the menu on a phone", () => {
         ["系统健康", "/ops/health"],
         ["批量处置…", "/ops/batches/new"],
       ]) {
-        await go(page, "/ops");
+        await byMenu(page, "运行监控");
         await page.getByRole("link", { name }).click();
         await page.waitForURL(`**${path}**`);
         await page.locator("main h1").first().waitFor();
         assert.ok((await overflow(page)) <= 0, `${path} is wider than a phone`);
-        await bar(page).locator("a.entry-on", { hasText: "运行监控" }).waitFor();
+        assert.equal(await current(page).innerText(), "运行监控");
       }
     }));
 
@@ -103,14 +101,14 @@ describe("the menu on a phone", () => {
           return styles.filter((s) => s.animationName !== "none" || /[1-9]/.test(s.transitionDuration)).length;
         });
       await enter(page, "sq0101.tao");
-      await more(page).click();
-      await sheet(page).waitFor();
+      await page.getByRole("button", { name: /打开菜单/ }).click();
+      await page.getByRole("menu").waitFor();
       assert.equal(await moving(), 0);
       await page.emulateMedia({ reducedMotion: "no-preference" });
       assert.ok((await moving()) > 0, "the control");
       await page.emulateMedia({ reducedMotion: "reduce" });
       await page.keyboard.press("Escape");
-      await sheet(page).waitFor({ state: "hidden" });
+      await page.getByRole("menu").waitFor({ state: "hidden" });
     }));
 });
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { artifacts, enter, go, serving, shot } from "./browser.mjs";
+import { byMenu, artifacts, enter, go, serving, shot } from "./browser.mjs";
 import { readPdf } from "./pdf.mjs";
 import { Play } from "./play.mjs";
 
@@ -82,7 +82,7 @@ describe("a draft", () => {
       await page.waitForURL("**draft=*");
       await page.getByText(/^已保存 \d\d:\d\d$/).waitFor();
 
-      await page.getByRole("navigation", { name: "主菜单" }).getByRole("link", { name: "发起" }).click();
+      await byMenu(page, "发起");
       const draft = page.locator(".draft", { hasText: "协助核对公共设施台账" });
       await draft.waitFor();
       await shot(page, "drafts");

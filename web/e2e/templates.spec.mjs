@@ -93,14 +93,14 @@ describe("通知模板", () => {
       const kept = await subject(page).inputValue();
       await subject(page).fill("没有保存的标题");
       const leave = page.getByRole("dialog", { name: "修改还没有保存" });
-      await page.getByRole("tab", { name: "单位" }).click();
+      await page.getByRole("link", { name: "单位", exact: true }).click();
       await leave.waitFor();
       await shot(page, `templates-leave-${size}`);
       await leave.getByRole("button", { name: /留\s*下/ }).click();
       await leave.waitFor({ state: "hidden" });
       assert.equal(await subject(page).inputValue(), "没有保存的标题");
       assert.ok(page.url().includes("/admin/templates"), "it has left");
-      await page.getByRole("tab", { name: "单位" }).click();
+      await page.getByRole("link", { name: "单位", exact: true }).click();
       await leave.getByRole("button", { name: "离开，不保存" }).click();
       await page.waitForURL("**/admin/units");
       await go(page, "/admin/templates?kind=early");
@@ -110,7 +110,7 @@ describe("通知模板", () => {
       await subject(page).fill("又一个标题");
       await page.getByRole("button", { name: "放弃修改" }).click();
       assert.equal(await subject(page).inputValue(), kept);
-      await page.getByRole("tab", { name: "单位" }).click();
+      await page.getByRole("link", { name: "单位", exact: true }).click();
       await page.waitForURL("**/admin/units");
     });
   }

@@ -12,7 +12,8 @@ export interface Feature {
   routes: RouteObject[];
   /** Pages for printing, without the frame. */
   printRoutes?: RouteObject[];
-  menu: MenuEntry[];
+  /** Its lists of cases, which are views of the menu's entry 办件. */
+  menu: MenuView[];
   /** Buttons in the header of a case's page. */
   caseLinks?: (detail: CaseDetail) => FeatureLink[];
   /** Whether the feature previews the notices of this case in `answerBrief`, so that the general preview is left out. */
@@ -26,12 +27,15 @@ export interface Feature {
   slots?: { [Name in keyof SlotProps]?: SlotContent<SlotProps[Name]> };
 }
 
-/** An entry of the main menu. It is shown when the server lists its key for the user. */
-export interface MenuEntry {
+/** A page of an entry of the main menu. It is offered when the server lists its key for the user, and `when` holds. */
+export interface MenuView {
   key: Me["menu"][number];
+  when?: (me: Me) => boolean;
   to: string;
+  /** A second address that belongs to the view. */
+  also?: string;
   label: string;
-  Icon: ComponentType;
+  group?: string;
 }
 
 /** A link that is drawn as a button. */

@@ -1,39 +1,64 @@
 import { expect, it } from "vitest";
 import type { Me } from "../api/types";
-import { bottomOf, isAt, isForbidden, menuOf } from "./menu";
+import { isAt, isForbidden, menuOf, viewAt } from "./menu";
 
-const bottom = (menu: Me["menu"]) => bottomOf(menuOf({ menu } as Me)).map((e) => e.key);
+const user = (menu: Me["menu"], audit = false) => ({ menu, may: { audit } }) as Me;
+const pages = (me: Me) => Object.fromEntries(menuOf(me).map((e) => [e.label, e.views.map((v) => v.to)]));
 
-it("keeps the role's own page among the four of a phone", () => {
-  expect(bottom(["desk", "launch", "cases", "votes", "lists", "notices"])).toEqual([
-    "desk",
-    "launch",
-    "cases",
-    "votes",
-  ]);
-  expect(bottom(["desk", "cases", "votes", "lists", "notices", "ops"])).toEqual(["desk", "cases", "votes", "ops"]);
-  expect(bottom(["desk", "cases", "votes", "lists", "notices", "ops", "admin"])).toEqual([
-    "desk",
-    "cases",
-    "votes",
-    "admin",
-  ]);
+const everything = user([
+  "desk",
+  "overview",
+  "launch",
+  "cases",
+  "votes",
+  "elections",
+  "contracts",
+  "lists",
+  "notices",
+  "deadlines",
+  "registers",
+  "ops",
+  "stats",
+  "indicators",
+  "definitions",
+  "admin",
+]);
+
+it("has seven entries for a user who may open everything", () => {
+  expect(Object.keys(pages(everything))).toEqual(["工作台", "办件", "清单和台账", "公告", "统计", "运行监控", "管理"]);
 });
 
-it("needs no 更多 for a fifth entry", () => {
-  expect(bottom(["desk", "cases", "lists", "notices", "deadlines"])).toHaveLength(5);
+it("shows an entry with those of its views that the user has", () => {
+  expect(pages(user(["cases", "contracts", "deadlines", "definitions"]))).toEqual({
+    办件: ["/cases", "/contracts"],
+    统计: ["/deadlines"],
+    管理: ["/definitions"],
+  });
 });
 
-it("knows which entry a page belongs to", () => {
-  const menu = menuOf({ menu: ["ops"] } as unknown as Me);
-  const at = ["/ops", "/ops/health", "/opsx", "/"].map((path) => menu.map((e) => isAt(e, path)));
-  expect(at).toEqual([[true], [true], [false], [false]]);
+it("shows the log of administration to auditors, and the settings to administrators", () => {
+  expect(pages(user(["admin"], true))).toEqual({ 管理: ["/admin/deeds"] });
+  expect(pages(user(["admin"])).管理).not.toContain("/admin/deeds");
+});
+
+it.each([
+  ["/polls", "办件", "表决"],
+  ["/polls/XW-BJ-2026-001", "办件", undefined],
+  ["/suppliers", "办件", "合同"],
+  ["/registers", "清单和台账", "台账"],
+  ["/reports", "统计", "效能报表"],
+  ["/definitions", "管理", "事项设计"],
+  ["/admin/templates", "管理", "通知"],
+  ["/ops/health", "运行监控", undefined],
+  ["/opsx", undefined, undefined],
+])("finds the entry and the view of %s", (path, entry, view) => {
+  const found = menuOf(everything).find((e) => isAt(e, path));
+  expect([found?.label, found && viewAt(found, path)?.label]).toEqual([entry, view]);
 });
 
 it("closes the pages that a role has not, and no other", () => {
-  const clerk = { menu: ["desk", "cases"] } as unknown as Me;
-  const watcher = { menu: ["desk", "cases", "ops"] } as unknown as Me;
-  const pages = ["/ops", "/ops/health", "/admin/users", "/polls/XW-BJ-2026-001", "/reports", "/desk"];
-  expect(pages.filter((p) => isForbidden(clerk, p))).toEqual(["/ops", "/ops/health", "/admin/users"]);
-  expect(pages.filter((p) => isForbidden(watcher, p))).toEqual(["/admin/users"]);
+  const paths = ["/ops", "/ops/health", "/admin/users", "/polls/XW-BJ-2026-001", "/reports", "/desk"];
+  const closed = (me: Me) => paths.filter((p) => isForbidden(me, p));
+  expect(closed(user(["desk", "cases"]))).toEqual(["/ops", "/ops/health", "/admin/users"]);
+  expect(closed(user(["desk", "cases", "ops", "definitions"]))).toEqual(["/admin/users"]);
 });

@@ -2,6 +2,7 @@ import { Button } from "antd";
 import type { ReactNode } from "react";
 import { EmptyState, Loaded } from "./Loaded";
 import { LoadMore } from "./LoadMore";
+import { PageHead } from "./PageHead";
 import { useFilters } from "./useFilters";
 import type { Pages } from "./usePages";
 
@@ -33,13 +34,9 @@ export function ListPage<T>(props: Props<T>) {
   const filtered = names.some((name) => name !== "sort");
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>{title}</h1>
-          <p className="muted">{hint}</p>
-        </div>
+      <PageHead title={title} help={hint}>
         {actions}
-      </div>
+      </PageHead>
       <search className="filters" aria-label={`筛选${title}`}>
         {filters}
       </search>

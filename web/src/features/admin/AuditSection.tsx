@@ -28,7 +28,6 @@ export function AuditSection() {
   return (
     <>
       <div className="admin-bar">
-        <p className="muted">办件以外做过的事，只增不改；密码和密钥不在其中。</p>
         <Verify />
         <Button
           icon={<DownloadOutlined aria-hidden />}

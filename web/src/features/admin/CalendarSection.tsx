@@ -28,11 +28,6 @@ export function CalendarSection() {
   }
   return (
     <>
-      <div className="admin-bar">
-        <p className="muted">
-          国务院办公厅公布下一年放假安排后，在这里载入；载入前先看会改变哪些期限。载入错了，也在这里更正。
-        </p>
-      </div>
       <Differing onDone={refresh} />
       <Loaded query={query} rows={4}>
         {(c) => (

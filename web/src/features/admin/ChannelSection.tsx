@@ -52,7 +52,7 @@ function PlanEditor({ plan }: { plan: Plan }) {
     <div className="admin-pad stack">
       <p>
         站内消息都发。此外每种消息走哪些渠道，在这里为全区设定；自己在「通知设置」里另选了的人，照他自己的。谁还收不到，见
-        <Link to="/admin/setup">启用检查</Link>。
+        <Link to="/admin/setup">开始使用</Link>。
       </p>
       {unready.length > 0 && (
         <Alert type="info" showIcon title={`还没有配置：${unready.join("、")}。可以先选好，运维人员配置以后才会发。`} />

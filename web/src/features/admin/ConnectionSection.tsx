@@ -26,7 +26,7 @@ export function ConnectionSection() {
   return (
     <>
       <div className="admin-bar">
-        <p className="muted">登记以后，本区设计的事项可以加「发给外部系统」和「等外部系统答复」两种步骤。</p>
+        <h2>外部系统</h2>
         <Button type="primary" onClick={() => setEditing("new")}>
           登记外部系统
         </Button>
@@ -201,7 +201,7 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
           placeholder={c?.has_token ? "已保存，不填就不变" : undefined}
         />
       </Form.Item>
-      <Form.Item name="account" label="答复用的账号" extra="要等它答复的才选。账号在「对接系统」里新建，须能办理待办。">
+      <Form.Item name="account" label="答复用的账号" extra="要等它答复的才选。账号在「接入」里新建，须能办理待办。">
         <Select
           allowClear
           placeholder="不答复"

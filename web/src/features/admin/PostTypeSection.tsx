@@ -16,7 +16,7 @@ export function PostTypeSection() {
   return (
     <>
       <div className="admin-bar">
-        <p className="muted">按本区的叫法设岗位，如社区工作者、副主任、党工委书记、出纳，再选它承担哪些职责。</p>
+        <h2>自设岗位</h2>
         <Button type="primary" onClick={() => setEditing("new")}>
           新设岗位
         </Button>
@@ -24,7 +24,6 @@ export function PostTypeSection() {
       <Loaded query={query} rows={6}>
         {({ built_in: builtIn, custom }) => (
           <div className="admin-pad stack">
-            <h2>自设岗位</h2>
             {custom.length === 0 && (
               <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />
             )}

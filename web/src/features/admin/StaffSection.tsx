@@ -45,7 +45,7 @@ export function StaffSection() {
       ) : (
         <FileImport
           title="用一张表导入单位、人员和岗位"
-          hint="先预演，您确认以前什么都不保存。已有的只改联系方式，空着的格子不改；同一张表补了几行、几列可以再导入。"
+          hint="已有的人只改联系方式；同一张表补了内容可以再导入。"
           label="人员表文件"
           tables={
             <a href={withBase("/api/v1/staff/table")}>

@@ -1,5 +1,6 @@
 import { Button, Form, Input, Select, Table, type TableColumnsType } from "antd";
 import { useMemo, useState } from "react";
+import { Link } from "react-router";
 import { api, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Unit } from "../../api/types";
@@ -42,11 +43,15 @@ export function UnitSection() {
   return (
     <>
       <div className="admin-bar">
-        <p className="muted">单位决定能看到哪些办件：上级能看到下级的。点开单位可以改名、划转、合并。</p>
         <SearchField value={text ?? ""} onSearch={setText} label="找单位" placeholder="名称或编码" />
-        <Button type="primary" onClick={() => setAdding(true)}>
-          新建单位
-        </Button>
+        <div className="row">
+          <Link to="/admin/staff">
+            <Button>批量导入</Button>
+          </Link>
+          <Button type="primary" onClick={() => setAdding(true)}>
+            新建单位
+          </Button>
+        </div>
       </div>
       <Loaded query={query} rows={8}>
         {(units) => <UnitTree key={`${text}/${units.length}`} units={found(units)} onOpen={setOpen} />}

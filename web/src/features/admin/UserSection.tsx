@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Alert, Button, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
+import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
@@ -76,9 +77,14 @@ export function UserSection() {
     <>
       <div className="admin-bar">
         <SearchField value={text} onSearch={(t) => set({ text: t })} placeholder="姓名、账号或单位" label="查找账号" />
-        <Button type="primary" onClick={() => setAdding(true)}>
-          新建账号
-        </Button>
+        <div className="row">
+          <Link to="/admin/staff">
+            <Button>批量导入</Button>
+          </Link>
+          <Button type="primary" onClick={() => setAdding(true)}>
+            新建账号
+          </Button>
+        </div>
       </div>
       {officers.data?.notes.map((note) => (
         <Alert key={note} className="admin-alert" type="warning" showIcon title={note} />

@@ -11,7 +11,6 @@ export function DocumentTemplates() {
   const [search, set] = useFilters();
   return (
     <div className="panel-pad stack">
-      <p className="muted">下载模板，用 Word 或 WPS 改好，再上传。新模板用于此后成文的文书，已有的文书不变。</p>
       <Loaded query={useTemplates(search.get("district") ?? undefined)} rows={8}>
         {({ district, districts, kinds }) => {
           const kind = kinds.find((k) => k.key === search.get("kind")) ?? kinds[0];

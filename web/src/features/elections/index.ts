@@ -1,4 +1,3 @@
-import { TeamOutlined } from "@ant-design/icons";
 import { lazy } from "react";
 import type { CaseDetail } from "../../api/types";
 import type { Feature } from "../../app/feature";
@@ -19,7 +18,7 @@ export const elections: Feature = {
     { path: "/elections/:number/roll", lazy: () => import("./roll/RollPage") },
   ],
   printRoutes: [{ path: "/elections/:number/roll/print", lazy: () => import("./roll/RollPrintPage") }],
-  menu: [{ key: "elections", to: "/elections", label: "换届", Icon: TeamOutlined }],
+  menu: [{ key: "elections", to: "/elections", label: "换届" }],
   caseLinks: (detail) =>
     hasElection(detail)
       ? [{ to: `/elections/${encodeURIComponent(detail.case.number)}`, label: "选举进度和计票", primary: true }]

@@ -1,4 +1,3 @@
-import { AuditOutlined } from "@ant-design/icons";
 import { lazy } from "react";
 import type { CaseDetail } from "../../api/types";
 import type { Feature } from "../../app/feature";
@@ -16,7 +15,7 @@ export const polls: Feature = {
     path: `/polls/:number/${paper}`,
     lazy: () => import("./PrintoutPage"),
   })),
-  menu: [{ key: "votes", to: "/polls", label: "表决", Icon: AuditOutlined }],
+  menu: [{ key: "votes", to: "/polls", label: "表决" }],
   caseLinks: (detail) =>
     hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板", primary: true }] : [],
   previewsNotices: hasPoll,

@@ -1,4 +1,3 @@
-import { FileDoneOutlined } from "@ant-design/icons";
 import { lazy } from "react";
 import type { Feature } from "../../app/feature";
 import { stageDocuments } from "./documents/stages";
@@ -15,7 +14,7 @@ export const purchases: Feature = {
     { path: "/contracts/new", lazy: () => import("./contracts/RegisterPage") },
     { path: "/contracts/:id", lazy: () => import("./contracts/ContractPage") },
   ],
-  menu: [{ key: "contracts", to: "/contracts", label: "合同", Icon: FileDoneOutlined }],
+  menu: [{ key: "contracts", to: "/contracts", also: "/suppliers", label: "合同" }],
   caseLinks: ({ contract, case: c }) => {
     if (!contract) {
       return [];

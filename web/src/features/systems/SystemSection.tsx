@@ -22,7 +22,7 @@ export function SystemSection() {
       {(all) => (
         <div className="systems">
           <div className="system-bar">
-            <p className="muted">12345 热线、市级平台等其他系统，凭令牌发起和查看办件，接收办件的进展。</p>
+            <h2>对接系统</h2>
             {all.may_create && (
               <Button type="primary" onClick={() => setEditing("new")}>
                 新建对接系统

@@ -1,9 +1,10 @@
+import { PageHead } from "../../components/PageHead";
 import { SystemSection } from "./SystemSection";
 
 export function Component() {
   return (
     <div className="page">
-      <h1>对接系统</h1>
+      <PageHead title="系统对接" help="您负责的系统：签发令牌，查看推送。" />
       <div className="panel">
         <SystemSection />
       </div>

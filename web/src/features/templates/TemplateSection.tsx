@@ -10,14 +10,9 @@ import "./templates.css";
 export function TemplateSection() {
   const query = useTemplates();
   return (
-    <>
-      <p className="muted admin-bar">
-        每种通知一份文字，站内、邮件、机器人、短信都用它，各按自己的样子显示。修改从保存起生效，已经分发的不变。
-      </p>
-      <Loaded query={query} rows={8}>
-        {(list) => <Chosen items={list.items} fields={list.fields} />}
-      </Loaded>
-    </>
+    <Loaded query={query} rows={8}>
+      {(list) => <Chosen items={list.items} fields={list.fields} />}
+    </Loaded>
   );
 }
 

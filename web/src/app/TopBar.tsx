@@ -1,4 +1,4 @@
-import { DownOutlined, SearchOutlined } from "@ant-design/icons";
+import { DownOutlined, ReadOutlined, SearchOutlined } from "@ant-design/icons";
 import { useQuery } from "@tanstack/react-query";
 import { App, Button, Dropdown, Input, type InputRef, type MenuProps } from "antd";
 import { useEffect, useRef, useState } from "react";
@@ -7,6 +7,7 @@ import { api, data } from "../api/client";
 import { errorMessage } from "../api/errors";
 import { keys } from "../api/keys";
 import type { Me } from "../api/types";
+import { HandbookLink } from "../components/HandbookLink";
 import { Inbox } from "../features/inbox/Inbox";
 import { isTyping } from "../lib/keyboard";
 import { appointments } from "../lib/posts";
@@ -25,6 +26,9 @@ export function TopBar() {
       <SearchBox />
       <div className="top-right">
         <DemoClock />
+        <HandbookLink className="top-handbook">
+          <ReadOutlined aria-hidden /> 手册
+        </HandbookLink>
         <Inbox counts={useCounts().data} />
         <PostMenu />
       </div>

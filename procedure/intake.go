@@ -28,6 +28,9 @@ type Intake struct {
 	// Alike returns the other running applications for the same work.
 	Alike func(ctx context.Context, number string) ([]AlikeCase, error)
 
+	// Matter says what a case is about, at the top of its page.
+	Matter func(ctx context.Context, in MatterSource) (Matter, error)
+
 	// Corrections says what follows when a value is corrected, and from when on it cannot be.
 	Corrections CorrectionRules
 	// StepRules are the rules of Check that a later answer need not meet.

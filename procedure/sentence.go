@@ -73,6 +73,7 @@ func (s *Suspension) describe(now time.Time) Sentence {
 // Pending is one open task.
 type Pending struct {
 	Holder      Holder
+	Post        string // the holder's post, if the name of its unit does not say who is meant
 	Stage       string
 	Title       string // 会审
 	Does        string // 填报意见
@@ -309,7 +310,7 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 // namesParty reports whether the wait is for somebody, and not for time alone.
 func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
-// addWait appends for whom or what x waits and, if x.Until is set, the last day of the wait or the day on which the awaited thing begins.
+// addWait appends for whom or what x waits and, if x.Until is set, the day on which the awaited thing begins, or its end and the days left.
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
 		w = w.addStrong(x.Court).addPlain(" " + WaitSubject(x.For))
@@ -318,10 +319,22 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	}
 	switch {
 	case x.Until == nil:
+		return w
 	case x.Begins:
-		w = w.addPlain("，").addStrong(formatDay(*x.Until, now)).addPlain(" 起")
-	default:
-		w = w.addPlain("，至 ").addStrong(formatDay(x.Until.Add(-time.Nanosecond), now))
+		return w.addPlain("，").addStrong(formatDay(*x.Until, now)).addPlain(" 起")
+	}
+	last := calendar.DateOf(x.Until.Add(-time.Nanosecond))
+	hour := x.Until.In(calendar.Zone).Format("15:04")
+	if hour == "00:00" {
+		hour = "24:00"
+	}
+	if x.namesParty() {
+		w = w.addPlain("，").addStrong(last.Seen(now) + hour).addPlain(" 截止")
+	} else {
+		w = w.addPlain("，至 ").addStrong(last.Seen(now))
+	}
+	if days := calendar.DateOf(now).DaysUntil(last); days > 0 {
+		w = w.addPlain("，还剩 ").addStrong(formatPeriod(days, calendar.Day))
 	}
 	return w
 }
@@ -378,15 +391,23 @@ func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 		case i > 0:
 			w = w.addPlain("、")
 		}
-		w = w.addStrong(p.Holder.Title())
+		w = w.addStrong(p.holderName())
 	}
 	return w
+}
+
+// holderName returns the name of the task's holder, with its post if that is set.
+func (p Pending) holderName() string {
+	if p.Post == "" {
+		return p.Holder.Title()
+	}
+	return withRemark(p.Holder.Title(), p.Post)
 }
 
 // withoutRepeatedUnits returns the tasks without those that would name a unit again, because it has several posts or tasks.
 func withoutRepeatedUnits(all []Pending) (distinct []Pending) {
 	for _, p := range all {
-		isSame := func(o Pending) bool { return o.Holder.User == p.Holder.User && o.Holder.Title() == p.Holder.Title() }
+		isSame := func(o Pending) bool { return o.Holder.User == p.Holder.User && o.holderName() == p.holderName() }
 		if !slices.ContainsFunc(distinct, isSame) {
 			distinct = append(distinct, p)
 		}

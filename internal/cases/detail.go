@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -120,7 +119,13 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if slices.ContainsFunc(m.Tasks, m.holdsTask) {
 		hidden = m.proc.Unshared(hidden, d.Filing.Form)
 	}
-	d.Filing, err = s.filterFiling(ctx, m, d.Filing, hidden)
+	if d.Filing, err = s.filterFiling(ctx, m, d.Filing, hidden); err != nil {
+		return nil, err
+	}
+	if d.Matter, err = s.describeMatter(ctx, m, d.Filing.Form); err != nil {
+		return nil, err
+	}
+	d.ChildTasks, err = s.listChildTasks(ctx, d.Family)
 	return &d, err
 }
 
@@ -248,81 +253,4 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 		found.Head = ""
 	}
 	return new(VerificationOf(found)), nil
-}
-
-// describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.
-func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
-	cal, err := s.Reader.Calendar(ctx, "")
-	if err != nil {
-		return procedure.Sentence{}, err
-	}
-	now := s.Clock.Now()
-	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
-		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce}
-	for _, t := range m.Tasks {
-		if !t.Unfinished() || t.Optional || m.Case.Correction.IsHolding(t.Stage) || m.Case.Correction.HasAnswerTo(t.ID) {
-			continue
-		}
-		p := s.pendingTask(t, cal)
-		p.Pause = s.taskPause(t, m.deadlines, cal)
-		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
-			return procedure.Sentence{}, err
-		}
-		if t.Escalated != "" {
-			if p.EscalatedAt, err = s.escalatedAt(ctx, t); err != nil {
-				return procedure.Sentence{}, err
-			}
-		}
-		sit.Open = append(sit.Open, p)
-	}
-	slices.SortStableFunc(sit.Open, compareByDue)
-	if i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
-		sit.Pause = pauseOf(m.deadlines[i], now, cal)
-		if sit.Pause.Who == "" && len(sit.Open) > 0 {
-			sit.Pause.Who = sit.Open[0].Holder.Title()
-		}
-	}
-	for _, w := range waits {
-		if w.Closed == nil {
-			w = withAwaitedParty(m.proc, w)
-			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
-				Begins: slices.Contains(m.proc.Beginnings, w.What)})
-		}
-	}
-	return sit.Say(), nil
-}
-
-// compareByDue orders open tasks by deadline. Those without one come last, by their expected day.
-func compareByDue(a, b procedure.Pending) int {
-	switch {
-	case a.Due == nil && b.Due == nil:
-		return b.Expected.DaysUntil(a.Expected)
-	case a.Due == nil:
-		return 1
-	case b.Due == nil:
-		return -1
-	}
-	return a.Due.Compare(*b.Due)
-}
-
-// pendingTask converts an open task to the input of a status sentence.
-func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.Pending {
-	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
-	return procedure.Pending{
-		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
-		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
-		Recused: t.AllRecused, Delay: s.inheritedDelay(t, cal), Expected: expected, Optional: t.Optional,
-	}
-}
-
-// taskPause returns the pause of a task's clock, or nil if the clock is not paused.
-func (s *Service) taskPause(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
-	if !t.Paused {
-		return nil
-	}
-	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "paused" })
-	if i < 0 {
-		return nil
-	}
-	return pauseOf(deadlines[i], s.Clock.Now(), cal)
 }

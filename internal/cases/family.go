@@ -259,3 +259,21 @@ func (s *Service) setStateNames(f *record.Family) {
 		}
 	}
 }
+
+// listChildTasks returns the session's open tasks in the children of a family, which may be nil.
+func (s *Service) listChildTasks(ctx context.Context, family *record.Family) (rows []TaskRow, err error) {
+	if family == nil {
+		return nil, nil
+	}
+	for _, child := range family.Children {
+		if child.OpenTasks == 0 {
+			continue
+		}
+		page, err := s.Tasks(ctx, record.TaskFilter{Box: record.BoxTodo, Case: child.Number})
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, page.Items...)
+	}
+	return rows, nil
+}

@@ -57,7 +57,7 @@ func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
 	}
 }
 
-func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
+func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	t.Parallel()
 	v := servertest.NewVote(t)
 	open := func(n int) {
@@ -66,19 +66,26 @@ func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
 		v.Record(number, procedure.CaseStarted, procedure.Started{Filing: filing, Title: "换届"})
 		v.Record(servertest.PollNumber, procedure.ChildOpened, procedure.Child{Key: number, Case: number})
 	}
+	var childTasks []cases.TaskRow
 	says := func() string {
 		c := v.As("director")
 		detail := servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
 		require.Contains(t, c.Do(http.MethodGet, "/cases", nil).Body.String(), detail.Waits[0].For, "the list says the same")
+		childTasks = detail.ChildTasks
 		return detail.Sentence.Text
 	}
 	open(1)
 	v.Record(servertest.PollNumber, procedure.WaitOpened, procedure.Waiting{
 		Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time,
 	})
-	require.Equal(t, "现在等 XW-DZ-2026-001办结。", says())
+	task := servertest.SampleTask()
+	task.Holder = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
+	id := v.OpenTask("XW-DZ-2026-001", task)
+	require.Contains(t, says(), "子办件「换届」现在等 槐荫社区 ")
+	require.Len(t, childTasks, 1)
+	require.Equal(t, id, childTasks[0].Task.ID)
 	open(2)
-	require.Equal(t, "现在等 子办件办完（共 2 件，还差 2 件）。", says())
+	require.Contains(t, says(), "要等子办件办完（共 2 件，还差 2 件）。其中「换届」现在等 槐荫社区 ")
 	events := servertest.Read[[]cases.EventView](t, v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
 	require.Equal(t, "换届", events[len(events)-1].About)
 }

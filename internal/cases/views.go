@@ -75,9 +75,11 @@ type Head struct {
 type CaseDetail struct {
 	Case         record.Case        `json:"case"`
 	Procedure    ProcedureHead      `json:"procedure"`
+	Matter       procedure.Matter   `json:"matter"`
 	Sentence     procedure.Sentence `json:"sentence"`
 	Stages       []record.Stage     `json:"stages"`
 	Tasks        []TaskView         `json:"tasks"`
+	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`
 	Waits        []WaitView         `json:"waits"`
 	Deadlines    []DeadlineView     `json:"deadlines"`
 	Copies       []record.Copy      `json:"copies"`

@@ -52,3 +52,10 @@ func TestConformance_NoticesAFaultyStage(t *testing.T) {
 	require.Equal(t, []string{"a has no owner", "b is reported to an unknown post", "c takes its day from an unknown stage"},
 		stageFaults(faulty))
 }
+
+func TestConformance_EveryProcedureNamesItsMatter(t *testing.T) {
+	t.Parallel()
+	for kind, intake := range Intakes(nil) {
+		assert.NotNil(t, intake.Matter, kind)
+	}
+}

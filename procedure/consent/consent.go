@@ -220,6 +220,7 @@ func Procedure() procedure.Procedure {
 			"北京市物业管理条例第三十七条、达州市物业地方规定第十四条：自决定作出之日起 3 日内公布",
 			"达州市物业地方规定：结果公示不少于 30 日",
 		},
-		Schema: schema, UI: ui,
+		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "业主、居民", Does: "核对公示的清册"}}},
+		Schema:    schema, UI: ui,
 	}
 }

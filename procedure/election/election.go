@@ -194,7 +194,7 @@ func Procedure() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
 		Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, DoneNeedsAnswer: true,
-		Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
+		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
 }
 

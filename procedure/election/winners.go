@@ -8,9 +8,13 @@ import (
 // Winners lists the winners of an election with their offices: 甲（主任）、乙（委员）.
 func (i intake) Winners(ctx context.Context, number string) (string, error) {
 	held, err := FindHeld(ctx, i, number)
+	return held.nameWinners(), err
+}
+
+func (h Held) nameWinners() string {
 	var names []string
-	for _, m := range held.Winners {
+	for _, m := range h.Winners {
 		names = append(names, m.Name+"（"+m.Office.Label()+"）")
 	}
-	return strings.Join(names, "、"), err
+	return strings.Join(names, "、")
 }

@@ -19,6 +19,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
 		Corrections: corrections(), DraftReceipt: draftReceipt,
+		Matter: describeMatter,
 	}
 }
 

@@ -74,6 +74,6 @@ func Procedure() procedure.Procedure {
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
 		Stages:     stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"},
-		DoneNeedsAnswer: true, Schema: schema, UI: ui,
+		DoneNeedsAnswer: true, WaitTexts: election.Waits(), Schema: schema, UI: ui,
 	}
 }

@@ -86,6 +86,7 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers, Announce: procedure.AnnounceParsed(Postponing.announce), WriteNotice: i.WriteNotice,
 		Corrections: postponementCorrections(),
 		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted { return p.Notice() }),
+		Matter:      describePostponement,
 	}
 }
 

@@ -1,0 +1,42 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// describeMatter returns what a case is about, as its procedure says it. form is without the fields that the session may not read.
+func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMessage) (procedure.Matter, error) {
+	intake := s.Intakes[m.Case.Kind]
+	if m.proc.Definition != "" {
+		var err error
+		if intake, err = s.IntakeOf(ctx, m.proc); err != nil {
+			return procedure.Matter{}, err
+		}
+	}
+	if intake.Matter == nil {
+		return procedure.NewMatter(procedure.MatterFact{Text: m.proc.Summary}), nil
+	}
+	source, err := m.proc.ReadMatterSource(form, m.unitName)
+	if err != nil {
+		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", m.Case.Number, err)
+	}
+	source.Case = m.Case.Number
+	source.Applicant = m.Case.UnitName
+	source.Entered = procedure.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
+	return intake.Matter(ctx, source)
+}
+
+// unitName returns the name of a unit, in a closed case the one that it had then. An unknown code is returned as it is.
+func (m Loaded) unitName(code string) string {
+	unit := m.who.Units()[code]
+	if m.Case.ClosedAt != nil {
+		return cmp.Or(unit.NameAt(*m.Case.ClosedAt), code)
+	}
+	return cmp.Or(unit.Name, code)
+}

@@ -1,0 +1,144 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.
+func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return procedure.Sentence{}, err
+	}
+	now := s.Clock.Now()
+	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
+		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce}
+	for _, t := range m.Tasks {
+		if !t.Unfinished() || t.Optional || m.Case.Correction.IsHolding(t.Stage) || m.Case.Correction.HasAnswerTo(t.ID) {
+			continue
+		}
+		p := s.pendingTask(t, cal)
+		p.Post = m.distinguishingPost(t.Holder)
+		p.Pause = s.taskPause(t, m.deadlines, cal)
+		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
+			return procedure.Sentence{}, err
+		}
+		if t.Escalated != "" {
+			if p.EscalatedAt, err = s.escalatedAt(ctx, t); err != nil {
+				return procedure.Sentence{}, err
+			}
+		}
+		sit.Open = append(sit.Open, p)
+	}
+	slices.SortStableFunc(sit.Open, compareByDue)
+	if i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
+		sit.Pause = pauseOf(m.deadlines[i], now, cal)
+		if sit.Pause.Who == "" && len(sit.Open) > 0 {
+			sit.Pause.Who = sit.Open[0].Holder.Title()
+		}
+	}
+	for _, w := range waits {
+		if w.Closed == nil {
+			w = withAwaitedParty(m.proc, w)
+			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
+				Begins: slices.Contains(m.proc.Beginnings, w.What)})
+		}
+	}
+	if len(sit.Open) == 0 && sit.Still == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
+		return s.describeAwaitedChild(ctx, m, sit.Say())
+	}
+	return sit.Say(), nil
+}
+
+// distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a task in it.
+// Otherwise the name of the unit is enough, and it returns "".
+func (m Loaded) distinguishingPost(h procedure.Holder) string {
+	isColleague := func(unit string, role procedure.Role) bool { return unit == h.Unit && role != "" && role != h.Role }
+	shared := isColleague(m.Case.Unit, m.Case.InitiatorRole) ||
+		slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return isColleague(t.Holder.Unit, t.Holder.Role) })
+	if !shared || h.User != "" || h.Role == "" {
+		return ""
+	}
+	return h.PostTitle()
+}
+
+func isOpenWaitForChild(w record.Wait) bool {
+	return w.Closed == nil && w.What == procedure.WaitChild
+}
+
+// describeAwaitedChild returns the sentence of a case that waits for its children: who is awaited in the child that is due first. It
+// returns own if the session sees no open child.
+func (s *Service) describeAwaitedChild(ctx context.Context, m Loaded, own procedure.Sentence) (procedure.Sentence, error) {
+	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	if err != nil || family == nil {
+		return own, err
+	}
+	all := family.Children
+	open := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool { return !c.State.Open() })
+	if len(open) == 0 {
+		return own, nil
+	}
+	first := slices.MinFunc(open, func(a, b record.Case) int {
+		return cmp.Or(compareByDue(procedure.Pending{Due: a.NextDue}, procedure.Pending{Due: b.NextDue}), b.OpenTasks-a.OpenTasks)
+	})
+	child, err := s.Load(ctx, first.Number)
+	if err != nil {
+		return own, err
+	}
+	if err := s.Lists.FillExpected(ctx, child.Tasks); err != nil {
+		return own, err
+	}
+	waits, err := s.Reader.CaseWaits(ctx, first.Number)
+	if err != nil {
+		return own, err
+	}
+	said, err := s.describeCase(ctx, child, waits)
+	lead := "子办件「" + first.Title + "」"
+	if counts := describeChildCounts(all); counts != "" {
+		lead = "要等" + counts + "。其中「" + first.Title + "」"
+	}
+	said.Text = lead + said.Text
+	said.Parts = append([]procedure.Phrase{{Text: lead}}, said.Parts...)
+	return said, err
+}
+
+// compareByDue orders open tasks by deadline. Those without one come last, by their expected day.
+func compareByDue(a, b procedure.Pending) int {
+	switch {
+	case a.Due == nil && b.Due == nil:
+		return b.Expected.DaysUntil(a.Expected)
+	case a.Due == nil:
+		return 1
+	case b.Due == nil:
+		return -1
+	}
+	return a.Due.Compare(*b.Due)
+}
+
+// pendingTask converts an open task to the input of a status sentence.
+func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.Pending {
+	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
+	return procedure.Pending{
+		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
+		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
+		Recused: t.AllRecused, Delay: s.inheritedDelay(t, cal), Expected: expected, Optional: t.Optional,
+	}
+}
+
+// taskPause returns the pause of a task's clock, or nil if the clock is not paused.
+func (s *Service) taskPause(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
+	if !t.Paused {
+		return nil
+	}
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "paused" })
+	if i < 0 {
+		return nil
+	}
+	return pauseOf(deadlines[i], s.Clock.Now(), cal)
+}

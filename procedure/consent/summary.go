@@ -1,0 +1,14 @@
+package consent
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+)
+
+// describeMatter says what is voted on, where, and by which rule.
+func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
+	return procedure.NewMatter(in.Field("", "question"),
+		in.Field("范围", "estate"), in.Field("计票单位", "counting"), in.Field("通过条件", "rule"), in.Filer("组织单位"),
+	), nil
+}

@@ -1,0 +1,172 @@
+package procedure
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// MaxMatterFacts is the most facts that a Matter has.
+const MaxMatterFacts = 5
+
+// Matter says what a case is about, in one line and a few facts. The page of a case begins with it.
+type Matter struct {
+	Line      string       `json:"line"`
+	LineField string       `json:"line_field,omitempty" doc:"the field of the form that the line quotes in full"`
+	Facts     []MatterFact `json:"facts" doc:"at most five"`
+}
+
+// MatterFact is a fact of a Matter: 预算, 96 万元.
+type MatterFact struct {
+	Title  string   `json:"title"`
+	Text   string   `json:"text"`
+	Fields []string `json:"fields,omitempty" doc:"the fields of the form that it shows in full"`
+}
+
+// NewMatter returns a matter with the line and the first MaxMatterFacts facts that have a text. A long line is cut short.
+func NewMatter(line MatterFact, facts ...MatterFact) Matter {
+	const longestLine = 110
+	m := Matter{Line: strings.Join(strings.Fields(line.Text), " "), Facts: []MatterFact{}}
+	if runes := []rune(m.Line); len(runes) > longestLine {
+		m.Line = string(runes[:longestLine]) + "…"
+	}
+	if m.Line == strings.TrimSpace(line.Text) && len(line.Fields) > 0 {
+		m.LineField = line.Fields[0]
+	}
+	for _, fact := range facts {
+		if fact.Text != "" && len(m.Facts) < MaxMatterFacts {
+			m.Facts = append(m.Facts, fact)
+		}
+	}
+	return m
+}
+
+// MatterSource is the input of Intake.Matter. Its methods return a fact without a text for a field that is empty or hidden from the reader.
+type MatterSource struct {
+	Case      string   // the number
+	Applicant string   // the name of the unit that filed the case
+	Entered   []string // the stages that the case has come to
+
+	values map[string]any
+	fields map[string]formField
+	writer valueWriter
+}
+
+// ReadMatterSource decodes a form, which must be without the fields that the reader may not read. unitName returns the name of a unit.
+func (p Procedure) ReadMatterSource(form json.RawMessage, unitName func(code string) string) (MatterSource, error) {
+	s := MatterSource{fields: p.schema().Properties, writer: valueWriter{unitName: unitName}}
+	_ = json.Unmarshal(p.UI, &s.writer) // an unreadable layout has no widgets
+	if len(form) == 0 {
+		return s, nil
+	}
+	decoder := json.NewDecoder(bytes.NewReader(form))
+	decoder.UseNumber()
+	err := decoder.Decode(&s.values)
+	return s, err
+}
+
+// Number returns the value of an integer field, or the length of a list. It is 0 for an empty field.
+func (s MatterSource) Number(field string) int64 {
+	if rows, is := s.values[field].([]any); is {
+		return int64(len(rows))
+	}
+	number, _ := s.values[field].(json.Number)
+	n, _ := number.Int64() // forms have only integers
+	return n
+}
+
+// Text returns the value of a field as people read it.
+func (s MatterSource) Text(field string) string { return s.Field("", field).Text }
+
+// Field returns a field as a fact. Of a list it names the first items, and rows by their names.
+func (s MatterSource) Field(title, field string) MatterFact {
+	fact := MatterFact{Title: title, Fields: []string{field}}
+	value, schema := s.values[field], s.fields[field]
+	rows, isList := value.([]any)
+	switch {
+	case pruneEmpty(value) == nil:
+		return MatterFact{}
+	case isList:
+		return s.describeList(fact, rows)
+	case s.writer.Widgets[field] == string(FieldMoney):
+		fact.Text = BriefYuan(s.Number(field))
+	default:
+		fact.Text = s.writer.text(schema, field, value)
+	}
+	return fact
+}
+
+// describeList completes the fact of a field whose value is a list. The fact keeps its field only if it shows the whole value.
+func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
+	const named = 3
+	field := fact.Fields[0]
+	item := s.fields[field].item()
+	var names []string
+	for i, row := range rows[:min(named, len(rows))] {
+		if asObject(row) == nil {
+			names = append(names, s.writer.text(item, field, row))
+			continue
+		}
+		names = append(names, s.writer.rowTitle(item, field, row, i))
+		fact.Fields = nil
+	}
+	fact.Text = strings.Join(names, "、")
+	if len(rows) > named {
+		fact.Text = fmt.Sprintf("%s等 %d 个", names[0], len(rows))
+		fact.Fields = nil
+	}
+	return fact
+}
+
+// Count returns an integer field, or the length of a list, with its unit as a fact: 5 人.
+func (s MatterSource) Count(title, field, unit string) MatterFact {
+	return CountFact(title, s.Number(field), unit)
+}
+
+// CountFact returns a number with its unit as a fact. Zero has no text.
+func CountFact(title string, n int64, unit string) MatterFact {
+	if n == 0 {
+		return MatterFact{}
+	}
+	return MatterFact{Title: title, Text: NumberText(n, 0, unit)}
+}
+
+// Period returns the days of two fields as one fact: 2027年1月1日至12月31日. Either may be empty.
+func (s MatterSource) Period(title, from, until string) MatterFact {
+	first, last := s.Text(from), s.Text(until)
+	fact := MatterFact{Title: title, Fields: []string{from, until}}
+	year, _, _ := strings.Cut(first, "年")
+	switch {
+	case first == last:
+		fact.Text = first
+	case last == "":
+		fact.Text = first + "起"
+	case first == "":
+		fact.Text = "至" + last
+	default:
+		fact.Text = first + "至" + strings.TrimPrefix(last, year+"年")
+	}
+	return fact
+}
+
+// Filer returns the unit that filed the case as a fact.
+func (s MatterSource) Filer(title string) MatterFact {
+	return MatterFact{Title: title, Text: s.Applicant}
+}
+
+// HasEntered reports whether the case has come to a stage.
+func (s MatterSource) HasEntered(stage string) bool { return slices.Contains(s.Entered, stage) }
+
+// BriefYuan formats an amount in fen as briefly as is exact: 96 万元, 12.5 万元, 2,800 元, 10,000.50 元.
+func BriefYuan(fen int64) string {
+	const hundredYuan = 100 * 100
+	if fen >= 100*hundredYuan && fen%hundredYuan == 0 {
+		wan := strings.TrimRight(NumberText(fen/hundredYuan, 2, ""), "0")
+		return strings.TrimSuffix(wan, ".") + " 万元"
+	}
+	return strings.TrimSuffix(rules.Yuan(fen), ".00") + " 元"
+}

@@ -1,0 +1,26 @@
+package purchase
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+)
+
+// describeMatter says what is bought, for whom, how and for how much. Once a result has been published, it names the winner and the price.
+func (i intake) describeMatter(ctx context.Context, in procedure.MatterSource) (procedure.Matter, error) {
+	var winner, price procedure.MatterFact
+	if in.HasEntered(Decided) {
+		r, err := i.requireRecord(ctx, in.Case)
+		if err != nil {
+			return procedure.Matter{}, err
+		}
+		if result := r.State.Result(); result.Winner != nil && result.Void.Cause == "" {
+			winner = procedure.MatterFact{Title: "成交供应商", Text: result.Winner.Name}
+			price = procedure.MatterFact{Title: "成交金额", Text: procedure.BriefYuan(result.Winner.Price)}
+		}
+	}
+	return procedure.NewMatter(in.Field("", "need"),
+		winner, price, in.Field("预算", "budget"), in.Field("采购方式", "channel"), in.Period("服务期限", "from", "until"),
+		in.Field("服务对象", "communities"), in.Filer("采购人"),
+	), nil
+}

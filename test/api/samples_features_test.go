@@ -551,10 +551,12 @@ func hasReset(w *servertest.World) {
 	w.Exec("INSERT INTO account_controls VALUES ('reset', 'street2', 'admin', 'password', ?, ?, 0, '', '')", w.Now.UnixMicro(), w.Now.UnixMicro())
 }
 
-// proposeCorrection leaves a correction by the applicant waiting for its confirmation.
 // nameFields gives the sample procedure a schema, without which no field can be corrected.
-func nameFields(w *servertest.World) { w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"}}}`) }
+func nameFields(w *servertest.World) {
+	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"}}}`)
+}
 
+// proposeCorrection leaves a correction by the applicant waiting for its confirmation.
 func proposeCorrection(w *servertest.World) {
 	by := procedure.Actor{User: "clerk", Name: "孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
 	w.AppendEvents("XW-ZR-2026-014", procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))

@@ -23,7 +23,8 @@ func corrections() procedure.CorrectionRules {
 		Clerical: slices.Concat(settingFields, []string{"proposal"}),
 		Sections: [][]string{{Advice.Name, CommitteeAdvice.Name, Deliberation.Name, Roll.Name, RollObjections.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind}, Rework: &procedure.Rework{},
+				Steps: "按更正后的表决种类，补办或者不再办理「" + CommitteeAdvice.Title + "」「" + Deliberation.Title + "」"},
 			{Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceClosed}, Rework: &procedure.Rework{}},
 		},
 		Finals: []procedure.Final{

@@ -20,6 +20,7 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"quorate", "carried"}, Once: procedure.OncePassed(Assembly.Name)},
 				Rework:  &procedure.Rework{},
+				Steps:   "按更正后的人数，重新认定会议是否有效、公约是否通过",
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"text"}, Once: procedure.OncePassed(Assembly.Name)},

@@ -92,7 +92,8 @@ var (
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已验收并付清，办结", Said: "已付清", Effect: procedure.Forward, Last: true},
 			{Answer: Ended, Label: "合同已解除并结清，办结", Said: "已解除", Effect: procedure.Forward, Last: true},
-			{Answer: Redo, Label: "签订情况有误，重新填写", Said: "重新填写", Effect: procedure.Stop, Opinion: true, Then: []string{"signing"}},
+			{Answer: Redo, Label: "签订情况有误，重新填写", Said: "重新填写", Effect: procedure.Stop, Opinion: true, Then: []string{"signing"},
+				Replaced: true},
 		}}
 )
 

@@ -189,7 +189,7 @@ var (
 type comparison struct {
 	w         *World
 	daysAside bool
-	// periodsAside is set if the slip is a day. The periods that have run by it are on record as they were.
+	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on record as they have run.
 	periodsAside bool
 }
 

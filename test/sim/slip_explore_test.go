@@ -62,7 +62,7 @@ func TestExploreSlips(t *testing.T) {
 				model, done := report.ChooseModel()
 				assert.NoError(t, withCleanRun(t.Context(), seed, model, func(run *CleanRun) error {
 					run.Losses = *lossFlag
-					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s in %s", s.Violation.Rule, s.Procedure) })
+					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s", s) })
 				}))
 				done(time.Since(began))
 				t.Logf("%s seed %d took %s; so far %s", model.Name, seed, time.Since(began).Round(time.Second), report.Summary())

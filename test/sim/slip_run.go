@@ -39,7 +39,9 @@ func (s *slipRun) play() {
 		return
 	}
 	loses := s.Chance(50)
+	ended := len(s.states[s.number].ended)
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
+	havePeriodsRun := len(s.states[s.number].ended) > ended || s.value.schema.Format == "date"
 	if !s.correctSlip() {
 		return
 	}
@@ -53,7 +55,7 @@ func (s *slipRun) play() {
 		return
 	}
 	want, got := s.clean.ending, s.readEnding(s.states)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: s.value.schema.Format == "date"}
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// The periods of an admission in working days, as the product is shipped (社区工作准入怎么走 in docs/handbook/cases.md).
+// The periods of an admission in working days, as the product is shipped (社区工作准入怎么走 in docs/handbook/lists.md).
 const (
 	admissionLeadDays       = 30
 	admissionReviewDays     = 3

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// entrustedStages are those that an agency does for the buyer (docs/handbook/purchase-agency.md).
+// entrustedStages are those that an agency does for the buyer (docs/handbook/purchases.md).
 var entrustedStages = []string{"start", "change", "open", "final_prices", "report", "result", "bond_losers", "bond_winner"}
 
 // mandate has a street entrust a purchase to an agency.

@@ -52,7 +52,7 @@ func page(r personal.Register) string {
 	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"},
 		{personal.Applicant, "申请其他事项的居民"}, {personal.Objector, "对公示提异议的人"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
 		for version := personal.CurrentNotice(a.of).Version; version > 0; version-- {
-			fmt.Fprintf(&b, "\n**%s，第 %d 版：**%s\n", a.name, version, personal.NoticeVersion(a.of, version).Text)
+			fmt.Fprintf(&b, "\n**%s，第 %d 版：** %s\n", a.name, version, personal.NoticeVersion(a.of, version).Text)
 		}
 	}
 	return b.String()

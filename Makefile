@@ -26,7 +26,8 @@ PACKAGES = $$($(LIST))
 PROGRAMS := ./cmd/gongzhi ./cmd/gongzhi-server ./cmd/gongzhi-worker
 SCHEMA := web/src/api/schema.d.ts
 GO_FILES = find . -name '*.go' -not -path '*/node_modules/*' -not -path '*/testdata/*'
-WEB_SOURCES := $(shell find web -type f -not -path '*/node_modules/*' -not -path 'web/dist/*' -not -path 'web/e2e/*' -not -name '*.go' -not -name schema.d.ts 2>/dev/null)
+# The console embeds the handbook. Its folders are listed too, since removing a page changes only their time.
+WEB_SOURCES := $(shell find docs/handbook) $(shell find web -type f -not -path '*/node_modules/*' -not -path 'web/dist/*' -not -path 'web/e2e/*' -not -name '*.go' -not -name schema.d.ts 2>/dev/null)
 
 ##@ Try it
 
@@ -194,6 +195,11 @@ bin/former/$(FORMER):
 .PHONY: browser
 browser: need-chromium $(if $(filter gateway,$(or $(SPECS),gateway)),need-nginx) build ## the console in Chromium; SPECS="poll party" chooses specs
 	SPECS='$(SPECS)' CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
+
+.PHONY: pictures
+pictures: ## take the pictures of the handbook and the README anew, and build the programs with them
+	+@PICTURES=1 $(MAKE) --no-print-directory browser SPECS=pictures
+	+@$(MAKE) --no-print-directory build
 
 SIMTIME ?= 1h
 

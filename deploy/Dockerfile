@@ -6,6 +6,7 @@ WORKDIR /src/web
 COPY web/package.json web/package-lock.json ./
 RUN npm ci --no-audit --no-fund
 COPY web/ ./
+COPY docs/handbook/ ../docs/handbook/
 RUN npm run build
 
 FROM golang:1.26.10-bookworm AS build

@@ -25,6 +25,7 @@ func TestPackages(t *testing.T) {
 	require.NoError(t, err, "%s", said)
 	for kind, prefix := range map[string]string{"tar": "usr/local", "deb": "usr"} {
 		require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/NOTICE"))
+		require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/handbook/images/case.webp"))
 		for _, name := range names {
 			unit, err := os.ReadFile(filepath.Join(root, kind, prefix, "lib/systemd/system", name+".service"))
 			require.NoError(t, err)

@@ -162,7 +162,7 @@ func acceptsEncoding(r *http.Request, wanted string) bool {
 var mediaTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".json": "application/json", ".svg": "image/svg+xml", ".png": "image/png", ".ico": "image/x-icon",
-	".woff2": "font/woff2", ".map": "application/json", ".txt": "text/plain; charset=utf-8",
+	".webp": "image/webp", ".woff2": "font/woff2", ".map": "application/json", ".txt": "text/plain; charset=utf-8",
 }
 
 func contentType(name string) string {

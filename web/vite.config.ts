@@ -105,6 +105,7 @@ export default defineConfig({
   },
   server: {
     port: 5173,
+    fs: { allow: [".", "../docs/handbook"] },
     proxy: { "^/(api|gs)/": { target: process.env.GONGZHI_URL ?? "http://127.0.0.1:8080", changeOrigin: true } },
   },
   test: {

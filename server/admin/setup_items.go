@@ -209,7 +209,7 @@ func addressItem(public string) SetupItem {
 	item := SetupItem{Key: "address", Title: "居民访问的地址", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
 		Text: "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",
 		Steps: []string{
-			"请运维人员把 GONGZHI_PUBLIC_URL 设成居民在手机上能打开的地址，再重启服务。见手册《设置》。",
+			"请运维人员把 GONGZHI_PUBLIC_URL 设成居民在手机上能打开的地址，再重启服务。",
 			"印发二维码以前，用一部不连单位网络的手机扫一次。",
 		}}
 	u, err := url.Parse(public)

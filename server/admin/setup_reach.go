@@ -21,7 +21,7 @@ type Unreached struct {
 func (s *Service) channelsItem(ctx context.Context, district record.Unit, users []record.User) (SetupItem, error) {
 	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
 		Text: "只有站内消息：不登录的人收不到提醒。", Steps: []string{
-			"请运维人员在服务器上设置企业微信、钉钉、邮件或者短信，再重启服务。要填的几项见手册《通知》。",
+			"请运维人员在服务器上设置企业微信、钉钉、邮件或者短信，再重启服务。",
 			"在人员表里填上手机、邮箱、企业微信或钉钉账号，到「批量导入」再导入一次。提醒就会发到本人，不用每个人自己设置。",
 		}}
 	if len(s.Channels) == 0 {

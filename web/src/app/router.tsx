@@ -18,6 +18,7 @@ const routes: RouteObject[] = [
       { path: "/login", Component: LoginPage },
       { path: "/login/sso", lazy: () => import("../features/login/SSOPage") },
       { path: "/login/workplace", lazy: () => import("../features/login/WorkplacePage") },
+      { path: "/handbook/:page?", lazy: () => import("../features/handbook/HandbookPage") },
       {
         element: <SignedIn />,
         children: [

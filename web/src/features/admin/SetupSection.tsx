@@ -3,6 +3,7 @@ import { Alert, App, Button, Modal, Select } from "antd";
 import { useState } from "react";
 import { Link, useNavigate } from "react-router";
 import { api, data } from "../../api/client";
+import { HandbookLink } from "../../components/HandbookLink";
 import { Loaded } from "../../components/Loaded";
 import { useFilters } from "../../components/useFilters";
 import { isMissing, Needs, type Vacancy } from "./Needs";
@@ -102,6 +103,10 @@ function Item({ item }: { item: Setup["items"][number] }) {
               <li key={step}>{step}</li>
             ))}
           </ol>
+        )}
+        {open && item.key === "address" && <HandbookLink page="settings#可以有的">手册：这一项怎样写</HandbookLink>}
+        {open && item.key === "channels" && (
+          <HandbookLink page="notifications#让邮件和机器人可用运维">手册：要填哪几项</HandbookLink>
         )}
       </div>
       <Button size="small" aria-expanded={to ? undefined : open} onClick={() => (to ? navigate(to) : setOpen(!open))}>

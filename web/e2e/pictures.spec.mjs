@@ -1,0 +1,71 @@
+// Opens the screens that the handbook's guides and the README show. With PICTURES set, it saves them in docs/handbook/images.
+import { writeFileSync } from "node:fs";
+import { it } from "node:test";
+import { enter, serving } from "./browser.mjs";
+import { Play } from "./play.mjs";
+
+let play;
+const at = serving(
+  async (url) => {
+    play = new Play(url);
+  },
+  { flags: ["--past"] },
+);
+
+const street = "jd01.jin";
+const purchase = "/cases/XW-CG-2026-001";
+const admission = "/cases/XW-ZR-2026-025";
+const button = (page, name) => page.getByRole("button", { name }).first();
+
+/** Waits until nothing on the screen is loading, and saves the screen. WebP is a third of the size of PNG. */
+async function take(page, name) {
+  await page.waitForFunction(() => !document.querySelector("[aria-busy=true], .ant-skeleton, .ant-spin-spinning"));
+  if (!process.env.PICTURES) {
+    return;
+  }
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => document.fonts.ready);
+  const client = await page.context().newCDPSession(page);
+  const { data } = await client.send("Page.captureScreenshot", { format: "webp", quality: 80 });
+  await client.detach();
+  writeFileSync(new URL(`../../docs/handbook/images/${name}.webp`, import.meta.url), data, "base64");
+}
+
+/** Declares a picture: who opens which path, the words that it must show, and what he does before. */
+function picture(name, login, path, words, prepare) {
+  it(name, () =>
+    at.visit("wide", async (page) => {
+      await enter(page, login, path instanceof Function ? await path() : path);
+      await prepare?.(page);
+      await page.getByText(words).filter({ visible: true }).first().waitFor();
+      await take(page, name);
+    }),
+  );
+}
+
+async function copyTemplate() {
+  const { kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "major" });
+  return `/definitions/${kind}`;
+}
+
+picture("desk", street, "/desk", "个工作日");
+picture("task", "lxh.zhao", "/desk", "不同意", async (page) => {
+  await page.locator("tr, li", { hasText: "托育需求问卷" }).getByRole("button", { name: /办理/ }).first().click();
+  await page.locator(".answer").first().click();
+});
+picture("launch", street, "/launch/small-purchase", "校核");
+picture("case", street, purchase, "现在等");
+picture("flow", street, purchase, "签订合同", (page) => page.getByRole("tab", { name: /经过/ }).click());
+picture("correct", "tjj.sun", admission, "更正以后", async (page) => {
+  await button(page, /^更正$/).click();
+  await page.locator("button.correct-line", { hasText: "联系人" }).first().click();
+  await page.locator("#f_contact").fill("示例-孙二");
+});
+picture("lists", "sq0101.tao", "/lists", "属于负面清单", (page) => page.locator("main input").first().fill("拆违"));
+picture("admission", "office.qian", admission, "现在等");
+picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
+picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
+picture("purchase", street, "/cases/XW-CG-2026-002", "现在等");
+picture("setup", "admin.shui", "/admin/setup", "空缺的岗位");
+picture("define", "admin.shui", copyTemplate, "预演", (page) => page.getByRole("tab", { name: "办理步骤" }).click());
+picture("ops", "ops.bai", "/ops", "无人可办");

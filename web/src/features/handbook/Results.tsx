@@ -1,0 +1,44 @@
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "react-router";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { contentsPage, pageNames, readPage } from "./pages";
+import { listPassages, type Passage, search, splitMatches, splitTerms } from "./search";
+
+async function readPassages(): Promise<Passage[]> {
+  const names = pageNames.filter((name) => name !== contentsPage);
+  const pages = await Promise.all(names.map(async (name) => listPassages(name, (await readPage(name)) ?? "")));
+  return pages.flat();
+}
+
+/** Lists the passages that match a query. The first search fetches all pages. */
+export function Results({ query }: { query: string }) {
+  const passages = useQuery({ queryKey: ["handbook"], queryFn: readPassages, staleTime: Number.POSITIVE_INFINITY });
+  return (
+    <>
+      <h1>查找“{query}”</h1>
+      <Loaded query={passages}>{(all) => <Hits passages={all} query={query} />}</Loaded>
+    </>
+  );
+}
+
+function Hits({ passages, query }: { passages: Passage[]; query: string }) {
+  const hits = search(passages, query);
+  const terms = splitTerms(query);
+  if (hits.length === 0) {
+    return <EmptyState title="手册里没有找到" hint="请少写几个字，或者照屏幕上的字写。" />;
+  }
+  return (
+    <ol className="handbook-hits">
+      {hits.map((hit) => (
+        <li key={hit.place}>
+          <Link to={`/handbook/${hit.place}`}>{hit.title}</Link>
+          <p>
+            {splitMatches(hit.excerpt, terms).map(({ start, text, matches }) =>
+              matches ? <mark key={start}>{text}</mark> : text,
+            )}
+          </p>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,115 @@
+import { anchorOf, splitSections } from "./pages";
+
+/** A section of the handbook as plain text. */
+export interface Passage {
+  /** The page, with the anchor of the heading. */
+  place: string;
+  title: string;
+  /** The lines, with a row of a table as one line. */
+  lines: string[];
+}
+
+/** A passage that was found, with the line that matches best. */
+export interface Hit {
+  place: string;
+  title: string;
+  excerpt: string;
+}
+
+const maxHits = 20;
+const excerptLength = 120;
+
+/** Folds case and full-width letters and digits. */
+const fold = (text: string) => text.normalize("NFKC").toLowerCase();
+
+const removeMarkup = (line: string) =>
+  line
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1")
+    .replace(/^[-|: ]+|[| ]+$|\*\*|`/g, "")
+    .replace(/ \| /g, "；");
+
+/** Splits a page into the passages that a search lists. */
+export function listPassages(page: string, markdown: string): Passage[] {
+  const sections = splitSections(markdown);
+  return sections.map(({ level, heading, lines }) => ({
+    place: level === 1 ? page : `${page}#${anchorOf(heading)}`,
+    title: level === 1 ? heading : `${sections[0]?.heading} › ${heading}`,
+    lines: lines.map(removeMarkup).filter(Boolean),
+  }));
+}
+
+/** Returns what is looked for. Chinese has no spaces between words, so each pair of neighbouring characters is a term. */
+export function splitTerms(query: string): string[] {
+  const runs = fold(query).match(/\p{Script=Han}+|[a-z0-9_.-]+/gu) ?? [];
+  const terms = runs.flatMap((run) => {
+    const letters = [...run];
+    const isWhole = letters.length === 1 || /^[a-z0-9_.-]/.test(run);
+    return isWhole ? [run] : letters.slice(1).map((letter, i) => letters[i] + letter);
+  });
+  return [...new Set(terms)];
+}
+
+/**
+ * Returns the passages that have at least a third of the terms, the best first. A term weighs more the fewer passages have it. It counts
+ * once for the passage, again in its best line, and twice more in its title.
+ */
+export function search(passages: Passage[], query: string): Hit[] {
+  const terms = splitTerms(query);
+  const texts = passages.map((passage) => fold([passage.title, ...passage.lines].join("\n")));
+  const weights = terms.map((term) => Math.log(1 + texts.length / (1 + texts.filter((t) => t.includes(term)).length)));
+  const weigh = (text: string) =>
+    terms.reduce((sum, term, i) => (text.includes(term) ? sum + (weights[i] ?? 0) : sum), 0);
+
+  const found = passages.flatMap(({ place, title, lines }, i) => {
+    const text = texts[i] ?? "";
+    const present = terms.filter((term) => text.includes(term)).length;
+    if (present === 0 || 3 * present < terms.length) {
+      return [];
+    }
+    const line = lines.reduce((best, next) => (weigh(fold(next)) > weigh(fold(best)) ? next : best), lines[0] ?? "");
+    const score = weigh(text) + weigh(fold(line)) + 2 * weigh(fold(title));
+    return [{ place, title, excerpt: cutExcerpt(line, terms), score }];
+  });
+  return found.sort((a, b) => b.score - a.score).slice(0, maxHits);
+}
+
+/** Shortens a long line to the part around its first term. */
+function cutExcerpt(line: string, terms: string[]): string {
+  const first = markTerms(line, terms).findIndex(Boolean);
+  const start = Math.max(0, Math.min(first - 20, line.length - excerptLength));
+  const end = start + excerptLength;
+  return `${start > 0 ? "…" : ""}${line.slice(start, end)}${end < line.length ? "…" : ""}`;
+}
+
+/** Tells for each position of a text whether it lies in a term. */
+function markTerms(text: string, terms: string[]): boolean[] {
+  const lower = text.toLowerCase();
+  const marked = new Array<boolean>(text.length).fill(false);
+  for (const term of terms) {
+    for (let at = lower.indexOf(term); at >= 0; at = lower.indexOf(term, at + 1)) {
+      marked.fill(true, at, at + term.length);
+    }
+  }
+  return marked;
+}
+
+/** A part of a text that either matches the query or does not. */
+export interface Piece {
+  start: number;
+  text: string;
+  matches: boolean;
+}
+
+/** Splits a text into the parts that match the terms and those between them. */
+export function splitMatches(text: string, terms: string[]): Piece[] {
+  const pieces: Piece[] = [];
+  markTerms(text, terms).forEach((matches, at) => {
+    const last = pieces.at(-1);
+    if (last?.matches === matches) {
+      last.text += text.charAt(at);
+    } else {
+      pieces.push({ start: at, text: text.charAt(at), matches });
+    }
+  });
+  return pieces;
+}

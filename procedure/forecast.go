@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -19,14 +20,29 @@ type Forecast struct {
 
 // ForecastStep is one round of a stage, or a time that has to pass.
 type ForecastStep struct {
-	Step   string         `json:"step" doc:"the same in every forecast of the case"`
-	Title  string         `json:"title"`
-	Bodies []ForecastBody `json:"bodies" doc:"who answers; nobody where time passes"`
-	From   string         `json:"from" doc:"civil day"`
-	To     string         `json:"to,omitempty" doc:"civil day; absent: it cannot be known yet"`
-	Due    string         `json:"due,omitempty" doc:"its last lawful day"`
-	Late   bool           `json:"late,omitempty"`
-	Silent bool           `json:"silent,omitempty" doc:"it ends with its period although somebody has not answered"`
+	Step      string         `json:"step" doc:"the same in every forecast of the case"`
+	GraphStep string         `json:"graph_step,omitempty" doc:"the id of its step in the graph"`
+	Title     string         `json:"title"`
+	Bodies    []ForecastBody `json:"bodies" doc:"who answers; nobody where time passes"`
+	From      string         `json:"from" doc:"civil day"`
+	To        string         `json:"to,omitempty" doc:"civil day; absent: it cannot be known yet"`
+	Due       string         `json:"due,omitempty" doc:"its last lawful day"`
+	Late      bool           `json:"late,omitempty"`
+	Silent    bool           `json:"silent,omitempty" doc:"it ends with its period although somebody has not answered"`
+}
+
+// PlaceOn sets GraphStep in the forecast's steps, whose ids are a stage or "wait:" with a code, and then "#" with the round.
+func (f Forecast) PlaceOn(g *Graph) {
+	for i, s := range f.Steps {
+		name, _, _ := strings.Cut(s.Step, "#")
+		step := g.StepOfStage(name)
+		if what, isWait := strings.CutPrefix(name, "wait:"); isWait && len(g.StepsOfWait(what)) == 1 {
+			step = g.StepsOfWait(what)[0]
+		}
+		if step != nil {
+			f.Steps[i].GraphStep = step.ID
+		}
+	}
 }
 
 // ForecastBody is a unit that answers in a step.

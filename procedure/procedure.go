@@ -82,6 +82,8 @@ type Procedure struct {
 	Refuses  bool     `json:"refuses,omitempty"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	Stages   []Stage  `json:"stages"`
+	// Graph is its flowchart. It is shared, and must not be changed.
+	Graph *Graph `json:"-"`
 	// DoneNeedsAnswer makes its DayPlan show a stage that closed without an answer as not done.
 	DoneNeedsAnswer bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).

@@ -203,6 +203,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if len(f.Kinds) > 0 {
 		q = q.Where("kind IN ?", f.Kinds)
 	}
+	if f.Numbers != nil {
+		q = q.Where("number IN ?", f.Numbers)
+	}
 	if f.Segment != "" {
 		q = q.Where("? = ?", r.segmentExpr(), f.Segment)
 	}

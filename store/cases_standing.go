@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -29,4 +30,21 @@ func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.K
 		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red", r.segmentExpr()).
 		Group("segment").Scan(&all)
 	return all, db.ErrorOf(result, "count where cases stand")
+}
+
+// Positions lists the open tasks and waits of the open cases of a procedure that the scope sees, in no order. A task is late if it
+// has a red card, or was due before now.
+func (r *Reader) Positions(ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error) {
+	open := func() *gorm.DB {
+		return limitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).Select("number")
+	}
+	var tasks, waits []record.Position
+	result := r.db.Read(ctx).Table("tasks").Where("open = TRUE AND case_number IN (?)", open()).
+		Select("case_number AS number, ? AS stage, (card = 'red' OR due <= ?) AS late", r.bodyMember("stage"), db.Micros(now)).Scan(&tasks)
+	if err := db.ErrorOf(result, "read the stages at which cases stand"); err != nil {
+		return nil, err
+	}
+	result = r.db.Read(ctx).Table("waits").Where("open = TRUE AND case_number IN (?)", open()).
+		Select("case_number AS number, ? AS wait", r.bodyMember("what")).Scan(&waits)
+	return append(tasks, waits...), db.ErrorOf(result, "read the waits at which cases stand")
 }

@@ -192,6 +192,11 @@ func (s *Service) FiledAsCorrected(ctx context.Context, number string) (procedur
 	if err != nil {
 		return filing, err
 	}
+	return s.applyCorrections(ctx, filing, events)
+}
+
+// applyCorrections returns filing with the changes that the corrections among events have made to its facts.
+func (s *Service) applyCorrections(ctx context.Context, filing procedure.Filing, events []procedure.Event) (procedure.Filing, error) {
 	for _, e := range events {
 		if e.Type != procedure.CaseCorrected {
 			continue

@@ -74,6 +74,7 @@ type Reader interface {
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	Positions(ctx context.Context, scope record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error)
 	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
 	// HaltedSince returns when a technical failure stopped a case, or nil if none does now.

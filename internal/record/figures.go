@@ -78,3 +78,11 @@ type Standing struct {
 	Yellow  int    `json:"yellow"`
 	Red     int    `json:"red"`
 }
+
+// Position is a stage or a wait at which an open case stands.
+type Position struct {
+	Number string
+	Stage  string // empty for a wait
+	Wait   string // its code
+	Late   bool
+}

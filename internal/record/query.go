@@ -46,6 +46,7 @@ type CaseFilter struct {
 	Kind    procedure.Kind
 	Kinds   []procedure.Kind // one of these; none: all
 	Segment string           // of the stage bar
+	Numbers []string         // one of these; nil: all
 	State   procedure.CaseState
 	Open    *bool
 	Card    string // yellow, red

@@ -30,6 +30,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p := d.Procedure()
 	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public
 	p.Computed = d.computedFields()
+	p.Graph = d.Flowchart()
 	p.Schema = objectSchema(d.Name, d.formMembers())
 	p.UI = mustMarshal(d.layoutHints())
 	return &Published{&d, text, p}, nil

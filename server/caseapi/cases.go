@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) caseFilter(in CaseQuery) record.CaseFilter {
+func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilter, error) {
 	f := record.CaseFilter{
 		Kind: procedure.Kind(in.Kind), State: procedure.CaseState(in.State), Card: in.Card, Unit: in.Unit, Mine: in.Mine,
 		Segment: in.Segment, Text: in.Text, Sort: in.Sort, Area: in.Area, Focus: record.Focus(in.Focus), Now: s.Clock.Now(),
@@ -19,11 +19,23 @@ func (s *Service) caseFilter(in CaseQuery) record.CaseFilter {
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
-	return f
+	if in.Step == "" {
+		return f, nil
+	}
+	p, err := s.findProcedure(ctx, in.Kind)
+	if err != nil {
+		return f, err
+	}
+	f.Open = new(true)
+	f.Numbers, err = s.Cases.ListOnStep(ctx, p, in.Step, in.Overdue)
+	return f, err
 }
 
 func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {
-	f := s.caseFilter(in.CaseQuery)
+	f, err := s.caseFilter(ctx, in.CaseQuery)
+	if err != nil {
+		return nil, err
+	}
 	f.After, f.Limit = in.After, in.Limit
 	page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
 	if err != nil {

@@ -18,7 +18,10 @@ import (
 
 // casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
 func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, error) {
-	f := s.caseFilter(*in)
+	f, err := s.caseFilter(ctx, *in)
+	if err != nil {
+		return nil, err
+	}
 	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
 		f.After, f.Limit = after, limit
 		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)

@@ -69,15 +69,23 @@ func decidingPosts(p procedure.Procedure) []string {
 	return titles
 }
 
-// getProcedure returns a procedure with its form's layout, under the rules of the caller's district. A procedure that belongs to
-// another district is reported as not found.
-func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
-	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
+// findProcedure returns the procedure of a kind. One that belongs to another district is reported as not found.
+func (s *Service) findProcedure(ctx context.Context, kind string) (procedure.Procedure, error) {
+	p, ok := s.Cases.Procedure(procedure.Kind(kind))
 	near := func(in *access.Principal) bool {
 		return in.District == "" || p.District == "" || p.District == in.District
 	}
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), near) {
-		return nil, cases.ErrNoProcedure
+		return procedure.Procedure{}, cases.ErrNoProcedure
+	}
+	return p, nil
+}
+
+// getProcedure returns a procedure with its form's layout, under the rules of the caller's district.
+func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
+	p, err := s.findProcedure(ctx, in.Kind)
+	if err != nil {
+		return nil, err
 	}
 	under, err := s.Cases.WithDistrictRules(ctx, access.From(ctx).District, p)
 	if err != nil {

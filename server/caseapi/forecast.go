@@ -75,5 +75,8 @@ func (s *Service) runForecast(ctx context.Context, filing procedure.Filing, form
 	if err != nil && ctx.Err() != nil {
 		err = procedure.Conflictf("forecast.long", "这件事的步骤太多，或者系统正忙，没有算完。请稍后再试。")
 	}
+	if p, _ := s.Cases.ProcedureOf(context.WithoutCancel(ctx), filing.Kind, filing.Version); p.Graph != nil {
+		f.PlaceOn(p.Graph)
+	}
 	return rest.Answer(f), err
 }

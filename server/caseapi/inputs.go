@@ -47,6 +47,8 @@ type casesInput struct {
 type CaseQuery struct {
 	Segment string              `query:"segment" maxLength:"32" doc:"part of the stage bar"`
 	Kind    string              `query:"kind" maxLength:"64"`
+	Step    string              `query:"step" maxLength:"100" doc:"with kind: the open cases that stand on this step of its graph"`
+	Overdue bool                `query:"overdue" doc:"with step: only those that are overdue at it"`
 	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
 	Open    string              `query:"open" enum:"true,false"`
 	Card    string              `query:"card" enum:"yellow,red"`

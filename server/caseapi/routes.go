@@ -18,6 +18,8 @@ func (s *Service) routes() []rest.Route {
 				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
 		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.forecastForm)).WithoutKey(),
 		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步", rest.Bind(s.countCasesBySegment)),
+		rest.Get("/procedures/{kind}/graph", "procedureGraph", access.Sees, "事项的流程图", rest.Bind(s.getProcedureGraph)).
+			Described("count 是停在这一环节的在办件，只数看得到的；办件列表的 kind 和 step 列出它们。"),
 
 		rest.Get("/drafts", "drafts", access.Owns, "草稿箱", rest.Bind(s.listDrafts)),
 		rest.Post("/drafts", "createDraft", access.Owns, "保存新草稿", rest.Once(s.createDraft)),
@@ -45,6 +47,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)).ForSystems(all...),
 		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.listCaseEvents)).ForSystems(all...),
 		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账", rest.Bind(s.caseDeadline)),
+		rest.Get("/cases/{number}/graph", "caseGraph", access.Sees, "办件的流程图", rest.Bind(s.getCaseGraph)).
+			Described("走过的和还可能走的环节；跳过的、不适用的不列。"),
 		rest.Get("/cases/{number}/days", "caseDays", access.Sees, "按日期排定的计划", rest.Bind(s.caseDays)),
 		rest.Post("/cases/{number}/forecast", "caseForecast", access.Sees, "试算哪天办结", rest.Bind(s.forecastCase)).WithoutKey(),
 		rest.Get("/cases/{number}/archive", "caseArchive", access.Sees, "办件的全部材料", rest.Bind(s.listArchiveParts)),

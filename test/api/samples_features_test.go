@@ -121,6 +121,7 @@ func electionSamples() map[string]sample {
 	of := "/elections/" + electionstest.ElectionNumber
 	return map[string]sample{
 		"elections":           {election: electionstest.Electing, path: "/elections", by: "street"},
+		"caseGraph":           {election: electionstest.Electing, path: "/cases/" + electionstest.ElectionNumber + "/graph", by: "street"},
 		"caseDays":            {election: electionstest.Electing, path: "/cases/" + electionstest.ElectionNumber + "/days", by: "street"},
 		"electionsXLSX":       {election: electionstest.Electing, path: "/elections.xlsx", by: "street"},
 		"election":            {election: electionstest.Electing, path: of, by: "street"},
@@ -344,6 +345,7 @@ func samples(w *servertest.World) map[string]sample {
 		"procedures":         {path: "/procedures", by: "clerk"},
 		"procedure":          {path: "/procedures/admission", by: "clerk"},
 		"check":              {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
+		"procedureGraph":     {path: "/procedures/admission/graph", by: "clerk"},
 		"standing":           {path: "/procedures/admission/standing", by: "clerk"},
 		"drafts":             {path: "/drafts", by: "clerk"},
 		"createDraft":        {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},

@@ -1,0 +1,113 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/casepath"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+)
+
+// Graph returns the graph of a case that the session sees, with its marks.
+func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return procedure.Graph{}, err
+	}
+	events, err := s.Reader.Events(ctx, number, 0, 0)
+	if err != nil {
+		return procedure.Graph{}, err
+	}
+	return s.markGraph(ctx, m, events)
+}
+
+// markGraph returns the graph of the case m with its marks. events are all of its events.
+func (s *Service) markGraph(ctx context.Context, m Loaded, events []procedure.Event) (procedure.Graph, error) {
+	path, err := casepath.Trace(graph.Clone(m.proc.Graph), events)
+	if err != nil {
+		return procedure.Graph{}, err
+	}
+	filing, err := s.filingWithCurrentFacts(ctx, events)
+	if err != nil {
+		return procedure.Graph{}, err
+	}
+	g := path.Marked(m.proc, filing)
+	for _, step := range g.Steps {
+		m.addTasksToMark(step)
+	}
+	return *g, nil
+}
+
+// filingWithCurrentFacts returns a case's filing with the facts of its last answer that had the whole form, as corrected since.
+func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure.Event) (procedure.Filing, error) {
+	filing, err := procedure.FilingOf(events)
+	if err != nil {
+		return filing, err
+	}
+	for i, e := range slices.Backward(events) {
+		var answered procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil || answered.Amends.Part != nil {
+			continue
+		}
+		made, err := s.Reader.Command(ctx, e.Command)
+		if err != nil && !procedure.IsNotFound(err) {
+			return filing, err
+		}
+		if made.Amended != nil {
+			filing.Facts, events = made.Amended.Facts, events[i:]
+		}
+		break
+	}
+	return s.applyCorrections(ctx, filing, events)
+}
+
+// addTasksToMark adds to the mark of a step who has answered it or is awaited, its deadline, and its clocks.
+func (m Loaded) addTasksToMark(step procedure.GraphStep) {
+	mark := step.Mark
+	var holders []string
+	for _, what := range step.Waits {
+		mark.Clocks = append(mark.Clocks, strings.TrimSuffix(what, "*")) // the clock of a display has the code of its wait
+	}
+	for _, t := range m.Tasks {
+		if !slices.Contains(step.Stages, t.Stage) {
+			continue
+		}
+		if t.Clock != "" && !slices.Contains(mark.Clocks, t.Clock) {
+			mark.Clocks = append(mark.Clocks, t.Clock)
+		}
+		isAwaited := mark.State == procedure.MarkCurrent && t.Unfinished()
+		if isAwaited && t.Due != nil {
+			mark.Day = min(cmp.Or(mark.Day, t.Day), t.Day)
+			mark.Late = mark.Late || !t.Due.After(m.now)
+		}
+		hasAnswered := mark.State == procedure.MarkDone && t.State == record.TaskDone && t.Added == "" &&
+			calendar.DateOf(t.OpenedAt).String() >= mark.From
+		if name := nameOnGraph(t.Holder); (isAwaited || hasAnswered) && !slices.Contains(holders, name) {
+			holders = append(holders, name)
+		}
+	}
+	if len(holders) > 0 {
+		mark.By = holders[0]
+	}
+	if len(holders) > 1 {
+		mark.By += fmt.Sprintf("等 %d 个", len(holders))
+	}
+}
+
+// nameOnGraph returns the short name of a holder. A street has many posts, so it names the post and not the street.
+func nameOnGraph(h procedure.Holder) string {
+	switch {
+	case h.User != "":
+		return h.UserName
+	case h.Role.Level() == procedure.Street:
+		return cmp.Or(h.RoleName, h.Role.Title())
+	}
+	return h.UnitName
+}

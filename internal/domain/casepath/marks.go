@@ -1,0 +1,168 @@
+package casepath
+
+import (
+	"cmp"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+)
+
+// Marked returns the graph of the case, whose procedure is proc and whose filing has its current facts. It has the steps that the case
+// has been at, and those that can still follow without going back, each with its mark; the edges taken; and the states of the phases.
+func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *procedure.Graph {
+	g := graph.Clone(p.graph)
+	applies := func(test procedure.CaseTest) bool { return test == nil || test(filing) }
+	for i := range g.Edges {
+		g.Edges[i].Taken = p.taken[i]
+	}
+	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return !e.Taken && !applies(e.Applies) })
+	for i, s := range g.Steps {
+		g.Steps[i].Mark = p.markStep(s)
+		if s.Applies != nil || p.visits[s.ID] != nil { // it is shown only if the condition holds
+			g.Steps[i].When = ""
+		}
+	}
+	p.markEnd(g, proc)
+	isUntouched := func(s procedure.GraphStep) bool { return s.Mark.Rounds == 0 }
+	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !applies(s.Applies) })
+	ahead := p.findStepsAhead(g)
+	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !s.Optional && !ahead[s.ID] })
+	p.markPhases(g)
+	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && s.Optional && !isOnOffer(g, s) })
+	g = graph.ForPage(g)
+	p.markPhases(g)
+	return g
+}
+
+// isOnOffer reports whether an optional step can still be chosen: it is no wait, and its phase is not over.
+func isOnOffer(g *procedure.Graph, s procedure.GraphStep) bool {
+	return s.Kind != procedure.StepWait && slices.ContainsFunc(g.Phases, func(phase procedure.GraphPhase) bool {
+		return phase.Name == s.Phase && (phase.State == procedure.MarkCurrent || phase.State == procedure.MarkAhead)
+	})
+}
+
+func dayOf(e procedure.Event) string { return calendar.DateOf(e.At).String() }
+
+// markStep returns the mark of a step, without its holders and deadlines.
+func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
+	v := p.visits[s.ID]
+	if v == nil {
+		return &procedure.StepMark{State: procedure.MarkAhead}
+	}
+	mark := &procedure.StepMark{From: dayOf(v.entered), Rounds: v.rounds}
+	switch {
+	case v.isOpen() && p.closed != nil:
+		mark.State, mark.Day = procedure.MarkStopped, dayOf(p.closed.event)
+	case v.isOpen() && s.Offered:
+		mark.State = procedure.MarkOffered
+	case v.isOpen():
+		mark.State = procedure.MarkCurrent
+		if v.waits > 0 && v.until != nil {
+			mark.Day = calendar.DateOf(procedure.LastMoment(*v.until)).String()
+		}
+	case s.Offered && len(v.answers) == 0: // nobody has made use of it
+		return &procedure.StepMark{State: procedure.MarkAhead}
+	case p.liesAheadAgain(s):
+		mark.State, mark.From = procedure.MarkAhead, ""
+	case v.isCut && len(v.answers) == 0:
+		mark.State, mark.Day = procedure.MarkStopped, dayOf(v.left)
+	case s.Kind == procedure.StepWait: // what ends at midnight has not taken the next day
+		mark.State, mark.Day = procedure.MarkDone, max(mark.From, calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
+	default:
+		mark.State, mark.Day = procedure.MarkDone, dayOf(v.left)
+	}
+	return mark
+}
+
+// liesAheadAgain reports whether the case has gone back to before a step that it has left.
+func (p *Path) liesAheadAgain(s procedure.GraphStep) bool {
+	if p.closed != nil || s.Optional || s.Exception {
+		return false
+	}
+	furthest := ""
+	for _, id := range p.OpenSteps() {
+		if !p.graph.Step(id).Optional {
+			furthest = id
+		}
+	}
+	return furthest != "" && p.placeOf(s.ID) > p.placeOf(furthest) && p.visits[s.ID].entered.Seq < p.visits[furthest].entered.Seq &&
+		(s.Group == "" || s.Group != p.graph.Step(furthest).Group)
+}
+
+// markEnd marks the end at which a closed case has arrived. For an early end it adds a step.
+func (p *Path) markEnd(g *procedure.Graph, proc procedure.Procedure) {
+	if p.closed == nil || len(g.Steps) == 0 {
+		return
+	}
+	end := g.Step(p.closed.step)
+	if end == nil {
+		from := cmp.Or(g.Step(p.last), &g.Steps[0])
+		id := graph.Finish + ":early"
+		g.Edges = append(g.Edges, procedure.GraphEdge{From: p.last, To: id, Taken: true})
+		g.Steps = append(g.Steps, procedure.GraphStep{ID: id, Kind: procedure.StepEnd, Phase: from.Phase})
+		end = g.Step(id)
+	}
+	if slices.Index(end.States, p.closed.state) != 0 {
+		end.Title, end.Exception = proc.Ending(p.closed.state), p.closed.state != procedure.Completed
+	}
+	day := dayOf(p.closed.event)
+	end.Mark = &procedure.StepMark{State: procedure.MarkDone, From: day, Day: day, Rounds: 1}
+}
+
+// findStepsAhead returns the steps that an open case can reach without going back. A step off the usual way leads on by going back.
+func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
+	ahead := map[string]bool{}
+	if p.closed != nil {
+		return ahead
+	}
+	queue := p.OpenSteps()
+	standing := slices.Clone(queue)
+	if !slices.ContainsFunc(queue, func(id string) bool { return !p.graph.Step(id).Optional }) {
+		queue = append(queue, p.last)
+	}
+	for ; len(queue) > 0; queue = queue[1:] {
+		leadsBack := slices.Contains(standing, queue[0]) && p.graph.Step(queue[0]).Exception
+		for _, e := range g.Edges {
+			if e.From == queue[0] && (!e.Back || leadsBack) && !ahead[e.To] {
+				ahead[e.To], queue = true, append(queue, e.To)
+			}
+		}
+	}
+	return ahead
+}
+
+// markPhases sets the states and days of the phases from the marks of their steps. Optional steps do not count.
+func (p *Path) markPhases(g *procedure.Graph) {
+	isCurrent := func(s procedure.GraphStep) bool { return !s.Optional && s.Mark.State == procedure.MarkCurrent }
+	stands := slices.ContainsFunc(g.Steps, isCurrent)
+	reached := -1
+	for i := range g.Phases {
+		phase := &g.Phases[i]
+		phase.State = procedure.MarkDone
+		for _, s := range g.Steps {
+			if s.Phase != phase.Name || s.Optional || s.Mark.From == "" {
+				continue
+			}
+			phase.From, phase.To = min(cmp.Or(phase.From, s.Mark.From), s.Mark.From), max(phase.To, s.Mark.Day)
+			switch {
+			case p.closed != nil:
+				reached = i
+				if s.Kind == procedure.StepEnd && p.closed.state != procedure.Completed {
+					phase.State = procedure.MarkStopped
+				}
+			case isCurrent(s) || !stands && s.ID == p.last:
+				phase.State, reached = procedure.MarkCurrent, i
+			}
+		}
+	}
+	for i, phase := range g.Phases {
+		switch {
+		case i > reached || phase.From == "":
+			g.Phases[i] = procedure.GraphPhase{Name: phase.Name, State: procedure.MarkAhead}
+		case phase.State == procedure.MarkCurrent:
+			g.Phases[i].To = ""
+		}
+	}
+}

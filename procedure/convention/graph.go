@@ -1,0 +1,19 @@
+package convention
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+)
+
+var flowchart = graph.New(
+	graph.Step(Study).Ends(procedure.Object, procedure.Rejected, "暂不修订"),
+	graph.Wait(NoticeOpinions, "草案征求意见").By("居民"),
+	graph.Step(Draft).Ends(procedure.Abandon, procedure.Withdrawn, "不再修订"),
+	graph.Wait(NoticeMeeting, "会议通知").In(Assembly.Segment),
+	graph.Step(Assembly).If("人数不够", graph.WaitID(NoticeMeeting)).EndsIf(procedure.Rejected, "没有通过"),
+	graph.Step(Report),
+	graph.Step(Filing).On(Correct, Draft.Name),
+	graph.Step(Publication),
+	graph.Wait(NoticeAdopted, "居务公开"),
+	graph.End(),
+)

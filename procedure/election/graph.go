@@ -1,0 +1,66 @@
+package election
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+	"gongzhi/rules"
+)
+
+var (
+	chosenByAssembly = graph.Facts(func(f Facts) bool { return f.Chooser == Assembly })
+	withProxies      = graph.Facts(func(f Facts) bool { return f.Mode != rules.ResidentReps })
+)
+
+func meetsResidents(f procedure.Filing) bool { return HasCandidatesMeeting(f.Figures) }
+
+func followsPartyElection(f procedure.Filing) bool {
+	return f.Parent != nil && f.Parent.After != "" && f.Figures[OrderFigure] == OrderWaits
+}
+
+var flowchart = graph.New(
+	graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
+	graph.Step(Committee).Entry(),
+	graph.Step(Method),
+	SharedSteps(nil),
+	graph.Together(graph.Step(Handover), graph.Step(Leaders)),
+	graph.End(),
+)
+
+// SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has too. hasRoll reports
+// whether a case makes a roll of its own; nil means that all do. A repeated election may begin at several of the steps.
+func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
+	registration, roll := graph.Wait(WaitRegistration, "选民登记").In(Roll.Segment), graph.Step(Roll).Entry()
+	if hasRoll != nil {
+		registration, roll = registration.When("另造名单的", hasRoll), roll.When("另造名单的", hasRoll)
+	}
+	partyElection := graph.WaitID(procedure.WaitChild)
+	return graph.Sequence(
+		registration,
+		roll.Also("", partyElection),
+		graph.Wait(WaitObjections, "申诉期").By("选民").Only(hasRoll),
+		graph.Step(Objections).Then(Final.Name),
+
+		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).When("先换党组织的", followsPartyElection),
+		graph.Step(Nomination).Entry(),
+		graph.Step(Vetting).On(Replace, partyElection).If("人数不够", partyElection),
+		graph.Step(Nominees),
+		graph.Step(Preselection).When("被提名人过多的", nil),
+		graph.Step(Final).Entry().On(Nominate, Preselection.Name).As("补充提名"),
+		graph.Optional(Renomination, Revetting),
+
+		graph.Together(graph.Step(Place), graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
+		graph.Step(Proxies).When("居民代表选举的除外", withProxies),
+		graph.Wait(WaitPolling, "等投票日").If("来不及", NewDay.Name),
+		graph.Step(Count).With(WaitStationPoll),
+		graph.Step(Witnessing).On(procedure.Object, Count.Name).If("投票人数不够", NewDay.Name).If("没有选足", Arrange.Name),
+		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
+		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
+		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
+		graph.Optional(StandDown, MoveDay, MoveNext, EarlyLeave, LateLeave),
+		graph.Optional(IncidentStages()...),
+
+		graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name),
+		graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name),
+		graph.Step(Bar).Exception().Then(WriteInVetting.Name).If("没有选足", Arrange.Name),
+	)
+}

@@ -1,0 +1,22 @@
+package recall
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/graph"
+)
+
+var flowchart = graph.New(
+	graph.Step(Check).Ends(procedure.Refuse, procedure.Refused, "不予受理"),
+	graph.Step(Defence),
+
+	graph.Step(Call),
+	graph.Wait(election.WaitPolling, "等投票日"),
+	graph.Step(Count).With(election.WaitStationPoll),
+	graph.Step(Witnesses).On(procedure.Object, Count.Name).If("投票无效", Again.Name).EndsIf(procedure.Rejected, "没有通过"),
+	graph.Step(Again).Exception().Then(graph.WaitID(election.WaitPolling)),
+	graph.Optional(election.IncidentStages()...),
+
+	graph.Step(Change),
+	graph.End(),
+)

@@ -1,0 +1,273 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+	chart "gongzhi/procedure/graph"
+)
+
+// stepAuto is the kind of the step of a line that needs nobody, such as a copy or a jump.
+const stepAuto = "auto"
+
+// Flowchart returns the graph of the definition, without the lines that need nobody.
+func (d *Definition) Flowchart() *procedure.Graph {
+	g := d.chartLines()
+	chart.Remove(g, func(s procedure.GraphStep) bool { return s.Kind == stepAuto })
+	for i, s := range g.Steps {
+		g.Steps[i].Exception = isException(g, s)
+	}
+	return g
+}
+
+// isException reports whether a step is an end without success, or leads only back and to such ends.
+func isException(g *procedure.Graph, s procedure.GraphStep) bool {
+	fails := func(s procedure.GraphStep) bool {
+		return s.Kind == procedure.StepEnd && s.States[0] != procedure.Completed
+	}
+	leadsBack := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && e.Back })
+	leadsOn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && !e.Back && !fails(*g.Step(e.To)) })
+	return fails(s) || leadsBack && !leadsOn
+}
+
+// charter collects the steps and edges of a definition.
+type charter struct {
+	d     *Definition
+	g     *procedure.Graph
+	phase string // of the last stage
+	group string // the line whose lanes are one step each, while these are added
+}
+
+// chartLines returns the graph with a step for every line. It leaves out the edges to lines that do not exist.
+func (d *Definition) chartLines() *procedure.Graph {
+	c := &charter{d: d, g: &procedure.Graph{Background: []string{procedure.WaitCall}}, phase: "办理"}
+	if first := findFirst(d.Lines(), func(l *Line) bool { return l.Ask != nil }); first != nil {
+		c.phase = (*first).Ask.phase()
+	}
+	chart.AddEdge(c.g, procedure.GraphEdge{To: firstName(d.Order, "")})
+	if d.Joins() {
+		c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: chart.WaitID(procedure.WaitJoined), Kind: procedure.StepWait, Title: "并案办理",
+			Phase: c.phase, Optional: true, Waits: []string{procedure.WaitJoined}})
+	}
+	c.addList(d.Order, "")
+	c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return c.g.Step(e.To) == nil })
+	chart.Complete(c.g)
+	return c.g
+}
+
+func (s *Stage) phase() string { return cmp.Or(s.Segment, s.Title, "办理") }
+
+// firstName returns the name of the first line of list, or otherwise if it has none.
+func firstName(list []Line, otherwise string) string {
+	if len(list) == 0 {
+		return otherwise
+	}
+	return list[0].Name
+}
+
+// addList adds the lines of a list. after is the step that follows the list.
+func (c *charter) addList(list []Line, after string) {
+	for i, l := range list {
+		c.addLine(l, firstName(list[i+1:], after))
+	}
+}
+
+// addLine adds the step of a line and its edges. next is the step that follows it. A line with a condition can be skipped.
+func (c *charter) addLine(l Line, next string) {
+	step := c.describeStep(l)
+	c.g.Steps = append(c.g.Steps, step)
+	onward := procedure.GraphEdge{From: l.Name, To: next}
+	// branch adds the edge that a line which needs nobody takes if its condition holds.
+	branch := func(to string) {
+		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: to, Label: c.d.describeTests(l.When), Passes: true, Applies: step.Applies})
+	}
+	switch {
+	case l.Ask != nil:
+		c.addAnswers(l, onward)
+	case l.Every != nil:
+		c.addRepetition(l, onward)
+	case l.Each != nil || len(l.Side) > 0:
+		c.addLanes(l, next, branch)
+	case l.objectionStage() != "":
+		stage := l.objectionStage()
+		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: stage, Label: "有异议"})
+		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: c.d.lineAfterObjections(l, next)})
+	case l.End != nil && len(l.When) > 0:
+		end := c.describeStep(Line{Name: l.Name, End: l.End})
+		end.ID = chart.Finish + ":" + l.Name
+		c.g.Steps = append(c.g.Steps, end)
+		branch(end.ID)
+	case l.End != nil:
+	case l.Go != "":
+		branch(l.Go)
+	default: // a day may have passed, and a linked case may end at once
+		onward.Passes = l.Show == nil && l.Open == nil || l.Open != nil && l.Open.Who == nil || step.Kind == stepAuto
+		chart.AddEdge(c.g, onward)
+	}
+	if len(l.When) > 0 {
+		c.addBypass(l, step, onward)
+	}
+	if l.Call != nil {
+		failed := c.d.CallFailedStage(l.Name)
+		c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: failed.Name, Kind: procedure.StepTask, Title: failed.Title, Phase: c.phase,
+			Optional: true, Stages: []string{failed.Name}, Line: l.Name})
+	}
+}
+
+// addBypass adds the edge that a case takes if the condition of a line does not hold.
+func (c *charter) addBypass(l Line, step procedure.GraphStep, onward procedure.GraphEdge) {
+	onward.Passes = true
+	if step.Kind == stepAuto {
+		onward.Applies = c.d.mayBe(l.When, false)
+	}
+	i := slices.IndexFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return e.From == onward.From && e.To == onward.To })
+	if i >= 0 {
+		onward.Label = c.g.Edges[i].Label
+	}
+	chart.AddEdge(c.g, onward)
+}
+
+// describeStep returns the step of a line.
+func (c *charter) describeStep(l Line) procedure.GraphStep {
+	d := c.d
+	s := procedure.GraphStep{ID: l.Name, Line: l.Name, Kind: procedure.StepWait, When: d.describeTests(l.When), Applies: d.mayBe(l.When, true)}
+	phase := c.phase
+	switch {
+	case l.Ask != nil:
+		s.Kind, s.Title, s.Stages = procedure.StepTask, l.Ask.Title, []string{l.Name}
+		s.Who, phase = cmp.Or(l.Ask.System, d.describePost(l.Ask.Who)), l.Ask.phase()
+	case l.Open != nil:
+		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
+		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
+		if l.Open.Who != nil {
+			s.Kind, s.Who, phase = procedure.StepTask, d.describePost(*l.Open.Who), l.Open.Name()
+		}
+	case l.Show != nil && l.Show.For != nil:
+		s.Title, s.Waits = "公示 "+l.Show.For.Length().String(), []string{DisplayClock(l.Name, nil) + "*"}
+	case l.Wait != nil:
+		s.Title, s.Waits = l.Wait.Title, []string{l.Name}
+	case l.Every != nil:
+		s.Title, s.Waits = "每过 "+l.Every.Period.Length().String(), []string{l.Name}
+	case l.End != nil && len(l.When) == 0:
+		s.Kind, s.Title, s.States = procedure.StepEnd, l.End.State.Ending(), []procedure.CaseState{l.End.State}
+		if l.End.State == procedure.Completed {
+			s.Title = "办结"
+		}
+	default:
+		s.Kind, s.Title = stepAuto, d.describeLine(l)
+	}
+	if c.group == "" {
+		c.phase = phase
+	} else if s.Kind != stepAuto {
+		s.Group = c.group
+	}
+	s.Phase = c.phase
+	return s
+}
+
+// describePost returns the title of the post that w names.
+func (d *Definition) describePost(w Who) string {
+	if n := d.findNaming(w.At); n != nil {
+		return cmp.Or(n.Title, d.postTitle(n.Role))
+	}
+	return d.postTitle(w.Role)
+}
+
+// addAnswers adds the edges of a stage's answers, returns and silence. onward is the edge to the next line.
+func (c *charter) addAnswers(l Line, onward procedure.GraphEdge) {
+	add := func(answer procedure.Answer, to, label string, applies procedure.CaseTest) {
+		e := procedure.GraphEdge{From: l.Name, To: to, Label: label}
+		if to == "" || to == Onward {
+			e = onward
+		}
+		e.Answers, e.Applies = []procedure.Answer{answer}, applies
+		chart.AddEdge(c.g, e)
+	}
+	for _, a := range l.Ask.Answers {
+		label := a.summary()
+		if len(l.Ask.Answers) == 1 || a.Then == l.Name {
+			label = ""
+		}
+		if a.Then != Back {
+			add(a.Answer, a.Then, label, c.d.mayBe(a.When, true))
+			continue
+		}
+		for _, o := range c.d.Lines() {
+			if o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name }) {
+				add(a.Answer, o.Name, "", nil)
+			}
+		}
+	}
+	for _, back := range l.Ask.Back {
+		add(procedure.Return, back, "退回", nil)
+	}
+	if l.Ask.Silence != "" {
+		add(procedure.Silent, l.Ask.Silence, "逾期", nil)
+	}
+}
+
+// addLanes adds the lists of a line that runs them side by side. branch adds the edge that leads into a list.
+func (c *charter) addLanes(l Line, after string, branch func(to string)) {
+	lists := l.Lists()
+	if c.group == "" && len(lists) > 1 && !slices.ContainsFunc(lists, func(list []Line) bool { return !isSingleStage(list) }) {
+		c.phase = (*findFirst(lists[0], func(l Line) bool { return l.Ask != nil })).Ask.phase()
+		c.group = l.Name
+		defer func() { c.group = "" }()
+	}
+	for _, list := range lists {
+		branch(firstName(list, after))
+		c.addList(list, after)
+	}
+	if l.Each == nil {
+		return
+	}
+	if f := c.d.Field(l.Each.Of); f != nil && (f.Optional || len(f.When) > 0) { // it may name no unit
+		branch(after)
+	}
+}
+
+// isSingleStage reports whether a list has one stage, and otherwise only lines that neither wait nor branch.
+func isSingleStage(list []Line) bool {
+	isMinor := func(l Line) bool { return l.Copy != nil || l.Enter != nil || l.Clock != nil || l.Issue != nil }
+	rest := slices.DeleteFunc(slices.Clone(list), isMinor)
+	return len(rest) == 1 && rest[0].Ask != nil
+}
+
+// addRepetition adds the list of a line that repeats it, with the edges that lead from its end to the next period and onward.
+func (c *charter) addRepetition(l Line, onward procedure.GraphEdge) {
+	periodEnd := l.Name + ":period"
+	chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: firstName(l.Every.Do, periodEnd), Passes: true, Applies: c.d.mayBe(l.When, true)})
+	c.addList(l.Every.Do, periodEnd)
+	c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: periodEnd, Kind: stepAuto, Phase: c.phase})
+	onward.From, onward.Passes = periodEnd, true
+	chart.AddEdge(c.g, onward)
+	if l.Every.Times > 1 {
+		chart.AddEdge(c.g, procedure.GraphEdge{From: periodEnd, To: l.Name, Label: "下一期", Passes: true})
+	}
+}
+
+// lineAfterObjections returns the step that follows a display without objections: next, or the line after it if next investigates them.
+func (d *Definition) lineAfterObjections(display Line, next string) string {
+	if next != display.objectionStage() {
+		return next
+	}
+	g := &graph{d: d, after: map[string]string{}}
+	g.linkSuccessors(d.Order, "")
+	return g.after[next]
+}
+
+// mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the fields of its filing.
+func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
+	comesLater := func(name string) bool {
+		return !d.isFiledField(name) || d.Field(name).Computed != nil && !d.isComputedFromFiling(name)
+	}
+	if len(tests) == 0 || slices.ContainsFunc(namesIn(tests...), comesLater) {
+		return nil
+	}
+	return func(f procedure.Filing) bool {
+		var facts Facts
+		return json.Unmarshal(f.Facts, &facts) != nil || facts.Values.Hold(tests) == wanted
+	}
+}

@@ -1,0 +1,29 @@
+package project
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+	"gongzhi/procedure/purchase"
+)
+
+var flowchart = graph.New(
+	graph.Step(Agreement).Ends(purchase.Declined, procedure.Rejected, "放弃资助"),
+
+	graph.Step(First).Maybe(),
+	graph.Wait(Midterm.Name, "前期实施").By("社会组织"),
+	graph.Step(Midterm).On(procedure.Supplement, Mending.Name).On(procedure.Revoke, Settlement.Name),
+	graph.Step(Mending).Exception().Then(Midterm.Name),
+	graph.Step(Second).Maybe(),
+	graph.Wait(WaitEnd, "后期实施").By("社会组织"),
+	graph.Optional(Correction, Termination),
+
+	graph.Step(Opinion),
+	graph.Step(Acceptance).If("不合格", Rework.Name),
+	graph.Step(Rework).Exception().On(procedure.Submit, Acceptance.Name),
+
+	graph.Step(Settlement),
+	graph.Step(Rest).When("还有应付的", nil),
+	graph.Step(Refund).When("有结余的", nil),
+	graph.Step(Closing),
+	graph.End(procedure.Revoked),
+)

@@ -1,0 +1,79 @@
+package purchase
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+	"gongzhi/rules"
+)
+
+var (
+	withIntent     = graph.Facts(Facts.NeedsIntent)
+	underLaw       = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) })
+	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
+	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
+	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
+	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
+	withLots       = graph.Facts(func(f Facts) bool { return f.Lots > 0 })
+	withoutLots    = graph.Facts(func(f Facts) bool { return f.Lots == 0 })
+	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
+	asRenewal      = graph.Facts(func(f Facts) bool { return f.Renewal })
+	mayBeRenewed   = graph.Facts(func(f Facts) bool { return !f.RenewsAfter.IsZero() })
+	wasTerminated  = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() })
+)
+
+var flowchart = graph.New(
+	graph.Step(Voices).With(NoticeNeed),
+	graph.Step(Need).Ends(procedure.Abandon, procedure.Withdrawn, "不再采购"),
+
+	graph.Step(Funding).On(procedure.Return, Need.Name).Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
+	graph.Step(Counsel).On(procedure.Return, Need.Name),
+	graph.Step(Publicity).When("依法须公开的", withIntent),
+	graph.Step(General).On(procedure.Return, Need.Name),
+	graph.Step(Focused).On(procedure.Return, Need.Name),
+	graph.Step(RenewalTerms).Exception().Entry().Then(RenewalFunding.Name).Ends(procedure.Abandon, procedure.Rejected, "不再续签"),
+	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
+		Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
+
+	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(), // a lot begins here
+	graph.Step(Invitation),
+	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
+	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
+		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),
+	graph.Wait("offers", "递交响应文件").By("供应商").Maybe().Also("分包的", graph.WaitID(procedure.WaitChild)).For(withLots),
+	graph.Wait(procedure.WaitChild, "各采购包办理").Exception().Maybe().Then(graph.Finish),
+	graph.Step(Opening).Only(withoutLots).If("家数不足", Again.Name),
+	graph.Step(Evaluation).If("", Again.Name),
+	graph.Step(Award).On(Next, Award.Name).As("").If("", Again.Name),
+	graph.Step(Notice),
+	graph.Step(Again).Exception().On(procedure.Submit, graph.WaitID("start")).As("重新公告").
+		Ends(procedure.Abandon, procedure.Rejected, "不再采购"),
+	graph.Optional(Change).Only(inCompetition),
+	graph.Step(FinalCall).WhenNeeded().With(WaitFinal).Only(withoutLots),
+	graph.Optional(Retry).Only(withLots),
+	graph.Wait(procedure.WaitRemedy, "因质疑、投诉暂停").WhenNeeded(),
+
+	graph.Wait("challenge", "质疑期").In(Signature.Segment).When("依法采购的", underLaw),
+	graph.Wait("display", "拟定供应商公示").When("其他方式的", outsideLaw),
+	graph.Step(Signature).On(Declined, Award.Name).As("拒签，改由下一名").If("", Again.Name).
+		EndsIf(procedure.Rejected, "不再续签").For(asRenewal),
+	graph.Together(
+		graph.Step(Contract),
+		graph.Step(Winner).When("收了保证金的", withDeposit),
+		graph.Step(Copy).When("依法采购的", underLaw),
+		graph.Wait(WaitBegin, "等服务开始").Maybe()),
+	graph.Optional(Losers).Only(withDeposit),
+
+	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe(),
+	graph.Step(Opinion),
+	graph.Step(Acceptance).If("不合格", Rectify.Name),
+	graph.Step(Rectify).Exception().Then(Acceptance.Name),
+	graph.Step(Payment).If("下一期", graph.WaitID(WaitService)).For(inSeveralParts),
+	graph.Optional(ContractChange, Termination, Correction),
+	graph.Optional(Appraisal).Only(mayBeRenewed),
+	graph.Optional(TerminationNotice, TerminationFiling, FinalAccount).Only(wasTerminated),
+	graph.Background(WaitRenewal),
+
+	graph.Step(Performance),
+	graph.Step(Archive),
+	graph.End(procedure.Revoked),
+)

@@ -1,0 +1,13 @@
+package revision
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
+)
+
+var flowchart = graph.New(
+	graph.Step(Hearing),
+	graph.Step(Decision).On(procedure.Return, Hearing.Name).Ends(procedure.Object, procedure.Rejected, "不调整"),
+	graph.Step(Publication),
+	graph.End(),
+)

@@ -1,0 +1,21 @@
+package caseapi
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// getProcedureGraph returns the whole graph of a procedure, with the open cases that the session sees counted on its steps.
+func (s *Service) getProcedureGraph(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Graph], error) {
+	p, err := s.findProcedure(ctx, in.Kind)
+	if err != nil {
+		return nil, err
+	}
+	return rest.ReplyOf(s.Cases.CountOnGraph(ctx, p))
+}
+
+func (s *Service) getCaseGraph(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.Graph], error) {
+	return rest.ReplyOf(s.Cases.Graph(ctx, in.Number))
+}

@@ -179,7 +179,7 @@ func Procedure() procedure.Procedure {
 		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
 		Stages: []procedure.Stage{FormalReview, Correction, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
 			Funding, Handover, Progress, Inquiry},
-		Graph: flowchart, Segments: []string{"受理", "听取意见", "评估会审", "审定", "公布", "下达", "执行"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		Elsewhere: []string{
 			"北京市西城区（2018）：提前 30 个工作日申请，自受理起 15 个工作日内完成审批",
 			"郑州市二七区（2020）：由联席会议审定；不得对社区另行考核排名，发现加码即撤销",

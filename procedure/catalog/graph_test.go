@@ -55,9 +55,6 @@ func TestEveryStageIsOnItsGraphWithAWayInAndOut(t *testing.T) {
 				assert.True(t, known || s.Line != "", "%s has no stage %s", p.Kind, name)
 			}
 		}
-		if p.Definition == "" {
-			assert.Equal(t, p.Segments, g.PhaseNames(), p.Kind)
-		}
 	}
 }
 

@@ -210,7 +210,7 @@ func Procedure() procedure.Procedure {
 			{What: NoticeResult, Title: "表决结果公告", Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
 				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D", Figure: ResultDisplay}},
 		},
-		Graph: flowchart, Segments: []string{"提议", "清册", "公告", "表决", "结果", "实施"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		Elsewhere: []string{
 			"北京、杭州：方案、预算、费用分摊和补偿须随议题公示，未公示的事项不得表决",
 			"济南（莱芜、钢城）：加装电梯的方案公示 15 日",

@@ -118,7 +118,7 @@ func Procedure() procedure.Procedure {
 			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
 			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
 		},
-		Graph: flowchart, Segments: []string{"起草", "决定", "备案", "公布"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		Schema: schema, UI: ui,
 	}
 }

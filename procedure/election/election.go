@@ -193,7 +193,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
-		Graph: flowchart, Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, DoneNeedsAnswer: true,
+		Graph: flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true,
 		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
 }

@@ -137,6 +137,6 @@ func Procedure() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
 		Stages:     []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, MoveDay, Assembly, Base, Runoff, Session, Approval, Handover},
 		Displays:   []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
-		Graph:      flowchart, Segments: []string{"请示", "候选人", "选举", "批准"}, Schema: schema, UI: ui,
+		Graph:      flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
 	}
 }

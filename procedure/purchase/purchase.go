@@ -158,7 +158,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
-		Graph: flowchart, Segments: []string{"需求", "审查", "采购", "签约", "履约", "归档"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Early: scoringFields,
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,

@@ -51,7 +51,7 @@ func run(pass *analysis.Pass) (any, error) {
 func kindOf(imported string) string {
 	target, ours := module.Cut(imported)
 	kind, below := strings.CutPrefix(target, "procedure/")
-	if !ours || !below || kind == "catalog" || kind == "flow" || kind == "blocks" { // the formats of definitions and notices are part of the kit
+	if !ours || !below || kind == "catalog" || kind == "flow" || kind == "blocks" || kind == "graph" { // these formats are part of the kit
 		return ""
 	}
 	kind, _, _ = strings.Cut(kind, "/")

@@ -74,6 +74,6 @@ func Procedure() procedure.Procedure {
 
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止",
 		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
-		Stages:     []procedure.Stage{Adopt, Verify, withRefusal(Change)}, Graph: flowchart, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,
+		Stages:     []procedure.Stage{Adopt, Verify, withRefusal(Change)}, Graph: flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
 	}
 }

@@ -107,7 +107,7 @@ func Complaints() procedure.Procedure {
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
 	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat,
 		Street.Annul, District.Annul, Repeat}
-	p.Graph = complaintFlowchart
+	p.Graph, p.Segments = complaintFlowchart, complaintFlowchart.PhaseNames()
 	p.Schema, p.UI = complaintSchema, complaintUI
 	return p
 }
@@ -121,7 +121,7 @@ func Annulments() procedure.Procedure {
 	p.Prepare, p.Decides = []string{"哪个社区的选举", "查明的事实"}, []string{"街道或者区级机关认定", "街道发起重新选举"}
 	p.Bound, p.SealedWhy = true, "不再认定的，请在待办里点「不认定无效」。已经公布的认定不能撤销。"
 	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
-	p.Graph = annulmentFlowchart
+	p.Graph, p.Segments = annulmentFlowchart, annulmentFlowchart.PhaseNames()
 	p.Schema, p.UI = annulmentSchema, annulmentUI
 	return p
 }
@@ -130,5 +130,5 @@ func Annulments() procedure.Procedure {
 func baseProcedure() procedure.Procedure {
 	return procedure.Procedure{Version: 1, Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.GovernmentOffice},
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice}, Pauses: procedure.GovernmentOffice,
-		Ends: map[procedure.CaseState]string{procedure.Rejected: "结果维持"}, Segments: []string{"处理", "重新选举"}}
+		Ends: map[procedure.CaseState]string{procedure.Rejected: "结果维持"}}
 }

@@ -167,7 +167,7 @@ func Procedure() procedure.Procedure {
 		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"proposals": {Who: "社会组织", Does: "申报项目"}}},
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},
-		Graph: flowchart, Segments: []string{"征集", "评审", "公示", "实施", "归档"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Computed: []string{"served"}},
 		Schema:     schema, UI: ui,
 	}

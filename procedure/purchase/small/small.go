@@ -155,7 +155,7 @@ func Procedure() procedure.Procedure {
 			AbortHint: reasonIsPublic + "。"},
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
-		Graph: flowchart, Segments: []string{"审批", "购买和验收", "支付"},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
 		Schema:     schema, UI: ui,
 	}

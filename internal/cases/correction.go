@@ -140,7 +140,7 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	}
 	switch {
 	case slices.ContainsFunc(p.hidden, isUnreadable):
-		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由填写它的岗位更正。")
+		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由负责那个环节的岗位更正。")
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}

@@ -142,12 +142,19 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion) ([]
 	return slips, nil
 }
 
-// isEnteredAt reports whether the author of an entry types a field. That of the filing also types those which it proposes early.
+// isEnteredAt reports whether the author of an entry types a field. That of the filing also answers for those which it proposes early,
+// or has inherited.
 func (p casePast) isEnteredAt(e entry, field string) bool {
-	if e.task.ID == "" && slices.Contains(p.proc.Early, field) {
+	if e.task.ID == "" && (slices.Contains(p.proc.Early, field) || p.isInherited(field)) {
 		return slices.Contains(procedure.NewPatch(nil, e.Fields).Members(), field)
 	}
 	return p.proc.IsEnteredAt(e.task.Stage, field)
+}
+
+// isInherited reports whether a case that another one has opened can have a field only from there: people type it, but in no entry so far.
+func (p casePast) isInherited(field string) bool {
+	isTyped := func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, field) }
+	return p.Case.Parent != "" && !slices.Contains(p.proc.Computed, field) && !slices.ContainsFunc(p.entries, isTyped)
 }
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.

@@ -26,7 +26,8 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		Superseded: ListSupersededNotices, Refuse: i.refuseOtherCandidate,
 		Sections: [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen}, Rework: &procedure.Rework{},
+				Steps: "由居民会议推选的，补办「" + MeetingNotice.Title + "」；由居民代表会议推选的，不再办理这一步"},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"people"}, Once: procedure.OncePassed(Vetting.Name)},
 				Confirmer: street, Why: "候选人须经街道资格审查",

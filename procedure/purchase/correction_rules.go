@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"context"
 	"slices"
 
 	"gongzhi/procedure"
@@ -32,6 +33,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
 			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name},
 		},
+		FindConsequences: i.warnOfCopies,
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{},
 				Steps: "新增的社区补办「" + Voices.Title + "」"},
@@ -58,6 +60,25 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	return rules
 }
 
+// warnOfCopies returns a warning for each lot, renewal and remedy of a case that has copied a corrected value, and keeps it.
+func (i intake) warnOfCopies(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
+	history, err := procedure.ReadState(ctx, i, number, purchasing.FoldHistory)
+	for _, child := range history.Children {
+		fields, warning := []string{"title"}, child.Title()+"的标题和公告用的是原来的项目名称，不随更正改变。"
+		if child.Kind == Kind {
+			fields = append(inheritedFields(), "awardee")
+			warning = "办件 " + child.Case + " 已经沿用原来的内容，不随更正改变。请到那个办件里一并更正。"
+		}
+		if lotOf(child.Key) > 0 {
+			fields = append(inheritedFields(), Invitation.Asks...)
+		}
+		if child.Case != "" {
+			warnings = append(warnings, procedure.Consequence{Trigger: procedure.Trigger{Fields: fields}, Warning: warning})
+		}
+	}
+	return warnings, err
+}
+
 // resultChanges returns the corrections that change the course of the current tender: whether enough suppliers have qualified, who
 // is first at which price, and the rest of the order once the tender has gone beyond the first.
 func resultChanges() []procedure.Trigger {
@@ -76,7 +97,7 @@ func termFinals() []procedure.Final {
 	days := procedure.Trigger{Fields: serviceDays, Once: func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) }}
 	return []procedure.Final{
 		{
-			Trigger: procedure.Trigger{Fields: termFields, Once: onceForm(Form.IsRenewal)},
+			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, []string{"bidders", "offers"}), Once: onceForm(Form.IsRenewal)},
 			Why:     "续签沿用原来采购的内容", Basis: newBasis(lawRenewal, "T"), Instead: "内容要改的，请不再续签，另行采购",
 		},
 		{

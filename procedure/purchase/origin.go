@@ -38,6 +38,9 @@ func lotOf(key string) (n int) {
 	return n
 }
 
+// inheritedFields returns the fields that both a lot and a renewal copy from their parent when they are opened.
+func inheritedFields() []string { return slices.Concat(Procedure().Writable(""), Need.Asks) }
+
 // ChildForm returns the form of a lot or a renewal, and the parent's pinned rules. The form has the fields that were settled
 // before the parent's notice; a lot receives the others when it repeats that notice.
 func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.RawMessage, procedure.Rules, error) {
@@ -45,7 +48,7 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	if err != nil {
 		return nil, nil, err
 	}
-	keep := slices.Concat(Procedure().Writable(""), Need.Asks, []string{"origin"})
+	keep := append(inheritedFields(), "origin")
 	var child Form
 	if n := lotOf(parent.Key); n > 0 && n <= len(r.Form.Lots) {
 		child = r.Form.LotForm(n)

@@ -74,5 +74,6 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		renamed := proposalRows(2)
 		renamed[0]["title"] = "家访"
 		s.requireFinal(c, Object{"proposals": renamed}, "作废登记")
+		s.requireFinal(c, Object{"source": "福彩公益金"}, "作废登记")
 	})
 }

@@ -425,3 +425,31 @@ func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
 		s.correctAndConfirm(second, Object{"amount": 3900_00})
 	})
 }
+
+func TestARenewalKeepsWhatItHasCopiedAndIsCorrectedItself(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(Object{"renewals": 1, "steady": true, "deposit": 0})
+		s.awardTo(s.c, 900_000_00)
+		s.signYear(s.c, 900_000_00, "HT-1")
+		heard := Object{"heard": "采纳了两条意见"}
+		require.Empty(t, previewCorrection(s.c, s.clerk(), heard).Findings)
+		second := s.renewal(s.c)
+		requireWords(t, fmt.Sprint(previewCorrection(s.c, s.clerk(), heard).Findings), procedure.CodeNotUndone, second.Number)
+
+		correct(second, s.clerk(), heard).Must()
+		confirmCorrection(second)
+		require.Equal(t, heard["heard"], second.Form()["heard"])
+		s.requireFinal(second, Object{"offers": []Object{{"name": "示例-甲", "price": 950_000_00}}}, "不再续签")
+	})
+}
+
+func TestACorrectedTitleWarnsOfTheLettersThatQuoteIt(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.reportWith(70)
+		s.award(s.c)
+		letter := s.challengeOnPaper("outcome")
+		preview := previewCorrection(s.c, s.clerk(), Object{"title": "居家养老服务"})
+		require.True(t, preview.OK)
+		requireWords(t, fmt.Sprint(preview.Findings), procedure.CodeNotUndone, letter.Number)
+	})
+}

@@ -11,8 +11,16 @@ func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Sections: [][]string{{Adopt.Name, Verify.Name, Change.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"cause", "body", "eligible", "present", "yes"}, Once: changesPath}, Rework: &procedure.Rework{}},
-			{Trigger: procedure.Trigger{Facts: []string{"doubt"}, Once: verifying}, Rework: &procedure.Rework{}},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"cause", "body", "eligible", "present", "yes"}, Once: changesPath},
+				Rework:  &procedure.Rework{},
+				Steps:   "辞职的须「" + Adopt.Title + "」，其他情形由街道「" + Verify.Title + "」；到会人数不足的重新开会，没有通过的继续任职",
+			},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"doubt"}, Once: verifying},
+				Rework:  &procedure.Rework{},
+				Steps:   "街道按更正后的人数办理「" + Change.Title + "」",
+			},
 		},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},

@@ -25,7 +25,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Names:    []string{"proposals.name", "sheets.bidder", "signs.bidders", "grants.name", "judges.name", "sheets.expert"},
 		Sections: [][]string{{Screening.Name, Completion.Name, None.Name, Few.Name, Review.Name, Selection.Name, Decision.Name, Objections.Name, Result.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"passed", "expected"}, Once: isScreened}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Facts: []string{"passed", "expected"}, Once: isScreened}, Rework: &procedure.Rework{},
+				Steps: "按更正后合格申报的数量，转入「" + Review.Title + "」，或者决定是否延长征集"},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"ranking"}, Once: procedure.OncePassed(Decision.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Decision.Name}},
@@ -53,7 +54,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	}
 }
 
-// findProjectFinals returns a point of no return for the organisation and the title of each project that has copied them for good.
+// findProjectFinals returns the points of no return for what each project has copied for good: its organisation, title and funds.
 func (i intake) findProjectFinals(ctx context.Context, number string) (finals []procedure.Final, err error) {
 	history, err := procedure.ReadState(ctx, i, number, purchasing.FoldHistory)
 	if err != nil {
@@ -71,12 +72,14 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 				Instead: "请写书面说明，与两个办件的档案一同保存",
 			})
 		}
-		registered, err := purchasing.FinalOnceRegistered(i)(ctx, project.Case)
+		registered, err := purchasing.FinalOnceRegistered(i, "source")(ctx, project.Case)
 		if err != nil {
 			return nil, err
 		}
 		for _, final := range registered {
-			final.Trigger, final.Why = renamed, "项目 "+project.Case+" 的"+final.Why
+			final.Why = "项目 " + project.Case + " 的" + final.Why
+			finals = append(finals, final)
+			final.Trigger = renamed
 			finals = append(finals, final)
 		}
 	}
@@ -89,5 +92,5 @@ func renamesProject(p procedure.Progress, place int) bool {
 	after, err := Parse(p.Corrected)
 	was, _ := before.ProposalAt(place)
 	is, _ := after.ProposalAt(place)
-	return err == nil && (was.Name != is.Name || was.Title != is.Title)
+	return err == nil && (was.Name != is.Name || was.Code != is.Code || was.Title != is.Title)
 }

@@ -32,8 +32,9 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},
 		FindConsequences: i.warnOfLaterTiers,
-		FindFinals:       purchasing.FinalOnceRegistered(i, "title", "item", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"),
-		Instead:          "请在「" + Revision.Title + "」里填写正确的内容",
+		FindFinals: purchasing.FinalOnceRegistered(i,
+			"title", "item", "need", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"),
+		Instead: "请在「" + Revision.Title + "」里填写正确的内容",
 	}
 }
 

@@ -12,7 +12,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Sections: [][]string{{Agreement.Name, First.Name, Midterm.Name, Mending.Name, Second.Name, Opinion.Name, Acceptance.Name, Rework.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}}, Rework: &procedure.Rework{}},
+			{Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}}, Rework: &procedure.Rework{},
+				Steps: "拨款、中期评估和验收按更正后的金额和日期安排，已经办过的不重办"},
 		},
 		Finals: []procedure.Final{
 			{

@@ -207,11 +207,11 @@ func (m *committeeTurn) replaceMember() {
 	})
 }
 
-// sharedPhone is the number of two of the world's suppliers.
+// sharedPhone is the number of some of the world's suppliers.
 const sharedPhone = "02800000000"
 
 func (w *World) phoneOf(s *supplier) string {
-	if at := slices.Index(w.suppliers(), s); at == 2 || at == 3 {
+	if at := slices.Index(w.suppliers(), s); at == 2 || at == 3 || at < 2 && w.tape != nil { // the property needs the signs of collusion
 		return sharedPhone
 	}
 	return "028" + s.code[9:17]

@@ -55,6 +55,9 @@ func filePurchase(w *World) {
 		w.contractWithoutCase(street)
 	}
 	channel := Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
+	if w.chanceOnTape(8) {
+		channel = "sole_source"
+	}
 	budget := int64(w.Between(310, 1900)) * 1000_00
 	start := addWorkingDays(w.Today().AddDays(w.Between(40, 50)), 1)
 	from := start.AddDays(w.Between(45, 90))
@@ -114,7 +117,7 @@ func reserve(w *World, form Object, budget int64) {
 	switch {
 	case w.Chance(20):
 		form["reserve"], form["kept_small"] = "whole", budget
-	case budget > tenderThreshold && w.Chance(30):
+	case budget > tenderThreshold && (w.Chance(30) || w.chanceOnTape(50)):
 		form["reserve"], form["kept"], form["kept_small"] = "part", budget/2, budget/2
 	default:
 		form["reserve"], form["kept_why"] = "open", "按政策优先由社会组织承接"
@@ -154,7 +157,7 @@ type purchaseRun struct {
 
 func drivePurchase(c *Case) Driver {
 	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
-	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12)
+	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.chanceOnTape(12)
 	c.W.Memory[c.Number] = p
 	p.inherit()
 	for _, action := range purchaseActions {
@@ -219,6 +222,9 @@ func (p *purchaseRun) answer(t *Turn) {
 		t.Skip, t.Answer = false, procedure.Abandon
 		if p.book != nil && p.book.terminated {
 			t.Answer = procedure.Submit
+		}
+		if w.tape != nil {
+			t.takeProposed("terminated_on")
 		}
 	case "correction":
 		p.book.answerCorrection(t)

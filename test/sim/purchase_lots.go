@@ -30,7 +30,7 @@ func (w *World) divideOrRenew(form Object) {
 	if w.Chance(renewed) {
 		form["steady"], form["renewals"] = true, w.Between(1, 2)
 	}
-	if form["channel"] == "sole_source" || !w.Chance(divided) {
+	if form["channel"] == "sole_source" || !w.Chance(divided) && !w.chanceOnTape(8) {
 		return
 	}
 	var lots []Object

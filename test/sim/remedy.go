@@ -39,7 +39,10 @@ const (
 )
 
 func drawLetterPlan(w *World) letterPlan {
-	if w.Chance(50) {
+	if w.chanceOnTape(20) {
+		return plannedQuestion
+	}
+	if w.Chance(50) && !w.chanceOnTape(40) {
 		return noLetter
 	}
 	return Pick(w, []letterPlan{plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge})

@@ -29,7 +29,7 @@ func (s *slipRun) correctSlip() bool {
 	s.racing = true
 	defer func() { s.racing = false }()
 	s.seatStaff()
-	before, by := s.states[s.number], s.clientOf(s.entry)
+	before, by := s.states[s.number], s.chooseCorrector()
 	moment := "after the end (" + string(before.State) + ")"
 	if before.State.Open() {
 		moment = "at " + describeTasks(before.open)
@@ -60,6 +60,22 @@ func (s *slipRun) correctSlip() bool {
 	s.checkConfirmers(s.confirm(by))
 	s.checkEffect(before, values, hashes)
 	return true
+}
+
+// chooseCorrector returns who has made the slip. Somebody who was handed a task no longer reads its private fields once it has ended,
+// so the post of the stage corrects those.
+func (s *slipRun) chooseCorrector() *Client {
+	typist, task := s.clientOf(s.entry), s.entry.task
+	if task.ID == "" || task.Holder.IsSame(task.Post()) {
+		return typist
+	}
+	var view cases.CorrectionsView
+	typist.Get("/cases/" + s.number + "/corrections").Into(&view)
+	isRead := slices.ContainsFunc(view.Fields, func(f cases.CorrectableField) bool { return f.Field == s.fields[0] })
+	if holders := s.whoMayAnswer(task.Post()); !isRead && len(holders) > 0 {
+		return holders[0].Client
+	}
+	return typist
 }
 
 // trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case does not have yet.
@@ -104,7 +120,8 @@ func (s *slipRun) readHashes() []string {
 func (s *slipRun) checkOthersRefused(path string, body Object) {
 	own := s.entry.actors[slices.IndexFunc(s.entry.actors, func(a *Actor) bool { return a.Client == s.entry.client })]
 	isNear := func(a *Actor) bool {
-		return slices.ContainsFunc(s.Holders(own.Unit, ""), func(o *Actor) bool { return o.User == a.User })
+		near := slices.Concat(s.Holders(own.Unit, ""), s.whoMayAnswer(s.entry.task.Post()))
+		return slices.ContainsFunc(near, func(o *Actor) bool { return o.User == a.User })
 	}
 	others := []*Actor{s.Operator}
 	for _, t := range s.states[s.number].open {

@@ -71,7 +71,10 @@ func NewSlipReport(models []Model) *SlipReport {
 
 // listWritable returns the fields that the filing or some stage of a procedure lets somebody type.
 func listWritable(p procedure.Procedure) []string {
-	fields := p.Writable("")
+	var fields []string
+	if !p.Child { // its parent fills in the filing
+		fields = p.Writable("")
+	}
 	for _, s := range p.WithFieldAccess().Stages {
 		fields = append(fields, s.Writes...)
 	}
@@ -141,7 +144,7 @@ func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, field
 		if n >= minSlips && r.isExhausted(model, targets) {
 			break
 		}
-		t := r.choose(targets)
+		t := r.choose(model, targets)
 		targets = slices.DeleteFunc(targets, func(o Target) bool { return o.Procedure == t.Procedure && o.Field == t.Field })
 		slips, err := run.Spoil(context.WithoutCancel(ctx), t, random.Uint64N(1000))
 		if err != nil {
@@ -169,12 +172,21 @@ func (r *SlipReport) addRun(run *CleanRun) *modelShare {
 	return model
 }
 
-// choose returns the first of the targets whose field has had the fewest replays, and counts one more.
-func (r *SlipReport) choose(targets []Target) Target {
+// choose returns the next of the targets of a model's seed, and counts its replay. Unreached fields come first, unless they are those
+// of another model, and then the fields with the fewest replays.
+func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	count := func(t Target) *fieldCount { return r.countOf(fieldKey{t.Procedure, t.Field}) }
-	t := slices.MinFunc(targets, func(a, b Target) int { return cmp.Compare(count(a).replays, count(b).replays) })
+	unreached := r.Unreached()
+	rank := func(t Target) int {
+		isOwner := func(m *modelShare) bool { return m != model && slices.Contains(m.Kinds, procedure.Kind(t.Procedure)) }
+		if slices.Contains(unreached[t.Procedure], t.value.path[0]) && !slices.ContainsFunc(r.models, isOwner) {
+			return -1
+		}
+		return count(t).replays
+	}
+	t := slices.MinFunc(targets, func(a, b Target) int { return cmp.Compare(rank(a), rank(b)) })
 	count(t).replays++
 	return t
 }

@@ -36,3 +36,15 @@ func TestCasesOfAMissingFeatureWait(t *testing.T) {
 	_, err = c.intakeReads.FailedVotes(t.Context(), "0101")
 	storetest.Refused(t, err, "feature.missing")
 }
+
+func TestTheOverviewHasATopicForEachMainProcedure(t *testing.T) {
+	t.Parallel()
+	c := &services{store: storetest.Open(t), intakeReads: &intakeReader{}}
+	require.NoError(t, c.assemble(features))
+	var titles []string
+	for _, topic := range topicsOf(c.features) {
+		require.NotEmpty(t, topic.Kinds, topic.Title)
+		titles = append(titles, topic.Title)
+	}
+	require.Equal(t, []string{"社区工作准入", "表决", "换届", "购买服务"}, titles)
+}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure/catalog"
 	"gongzhi/server"
 	"gongzhi/server/admin"
@@ -123,7 +124,7 @@ func (c *services) assemble(list []feature) error {
 		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Residents: s, Periods: c.periods,
 			SMS: slices.Contains(c.notifying.Channels, notify.SMS), Clock: c.clock, Logger: c.log}).Module(),
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
-			Topics: module.Topics(c.features)}).Module(),
+			Topics: topicsOf(c.features)}).Module(),
 		admin.New(admin.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
 			Outbox: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
@@ -149,4 +150,10 @@ func Document() ([]byte, error) {
 // archiveKeys returns the keys that sign and verify a case's exported archives; they come from the case's secret.
 func (c *services) archiveKeys(ctx context.Context, number string) (caseapi.ArchiveKeys, error) {
 	return c.store.CaseSecret(ctx, number)
+}
+
+// topicsOf returns the overview's topics: admission, which belongs to no feature, and those of the features.
+func topicsOf(features []module.Module) []record.Topic {
+	first := record.Topic{Title: "社区工作准入", Kinds: catalog.AdmissionTopic()}
+	return append([]record.Topic{first}, module.Topics(features)...)
 }

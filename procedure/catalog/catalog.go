@@ -152,3 +152,8 @@ func Topic(feature string) (kinds []procedure.Kind) {
 	}
 	return kinds
 }
+
+// AdmissionTopic returns the kinds of procedure that the overview groups under 社区工作准入, which needs no feature.
+func AdmissionTopic() []procedure.Kind {
+	return []procedure.Kind{admission.Kind}
+}

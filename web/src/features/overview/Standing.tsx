@@ -5,7 +5,7 @@ import { Count } from "./Count";
 /** How the procedures of each topic stand, part by part. */
 export function Topics({ of, area }: { of: Overview; area?: string }) {
   return (
-    <div className="overview-grid">
+    <div className="overview-grid overview-topics">
       {of.topics.map((t) => (
         <section key={t.title} className="panel overview-card" aria-label={t.title}>
           <h2>{t.title}</h2>
@@ -46,7 +46,7 @@ interface Row {
   counts: Overview["total"];
 }
 
-function CountTable({ title, note, rows }: { title: string; note?: string; rows: Row[] }) {
+function CountTable({ title, rows }: { title: string; rows: Row[] }) {
   if (rows.length === 0) {
     return null;
   }
@@ -80,7 +80,6 @@ function CountTable({ title, note, rows }: { title: string; note?: string; rows:
           ))}
         </tbody>
       </table>
-      {note && <p className="muted overview-note">{note}</p>}
     </section>
   );
 }
@@ -91,7 +90,6 @@ export function Tables({ of, area }: { of: Overview; area?: string }) {
     <div className="overview-grid">
       <CountTable
         title="各街道"
-        note="街道及其社区发起、经办过的都算，一件可以涉及几个街道；超期的不一定在街道手上。"
         rows={of.streets.map((s) => ({
           name: s.name,
           to: `/overview?area=${encodeURIComponent(s.unit)}`,

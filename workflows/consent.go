@@ -160,7 +160,7 @@ func requirePollReady(shown *time.Time) Option {
 func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter
 	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
-		Title: m.Title, Question: m.Question, Effect: m.Effect, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
+		Title: m.Title, Question: m.Question, Effect: m.Effect, Cost: m.Cost, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
 		Revisable: m.Revisable, Hidden: m.Hidden, Sealed: m.Sealed, WithholdAreas: m.WithholdAreas,
 		Proxies: m.Proxies, Platform: m.Platform, Extension: m.Extension, Meeting: m.Meeting,
 		CoolOff: int(c.filing.Figures[consent.CoolOff])}

@@ -99,16 +99,19 @@ func forEachVote(votes []*vote, act func(*vote) error) error {
 }
 
 func sampleVotes(p *player) []*vote {
-	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。")
+	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日。")
+	facade.Cost = "预算 60 万元，从住宅专项维修资金列支。"
 	facade.LateEntry = true // as the console files a vote
-	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日；预算 8 万元，从住宅专项维修资金列支。")
+	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日。")
+	garage.Cost = "预算 8 万元，从住宅专项维修资金列支。"
 	garage.Hidden = new(false)           // the one vote whose running result the organiser reads
 	garage.Proposer = consent.ByPetition // 18 of 87 owners are a little more than a fifth, in heads and in area
 	garage.PetitionHeads = 18
 	garage.PetitionAllHeads = 87
 	garage.PetitionArea = "1760.00"
 	garage.PetitionAllArea = "8000.00"
-	lights := sampleform.HouseholdsVote("楼道照明更新", "逐层更换楼道灯，工期 30 日；预算 24 万元，由区财政补助，居民不出钱。")
+	lights := sampleform.HouseholdsVote("楼道照明更新", "逐层更换楼道灯，工期 30 日。")
+	lights.Cost = "预算 24 万元，由区财政补助，居民不出钱。"
 	lights.AffectsAll = true
 	return []*vote{
 		{player: p, name: "听雨花园·外墙与屋面", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: facade,

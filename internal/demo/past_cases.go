@@ -190,14 +190,15 @@ func (a *agenda) planRefusals() {
 // planVotes plans three polls: one that has passed, one that is open, and one whose roll is on display.
 func (a *agenda) planVotes() {
 	for _, m := range []struct {
-		week          int
-		title, effect string
+		week                int
+		title, effect, cost string
 	}{
-		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日；预算 45 万元，从住宅专项维修资金列支。"},
-		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日；预算 12 万元，从公共收益列支。"},
+		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日。", "预算 45 万元，从住宅专项维修资金列支。"},
+		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日。", "预算 12 万元，从公共收益列支。"},
 	} {
 		v := sampleVotes(a.newStory())[0]
 		v.form = sampleform.OwnersVote(m.title, m.effect)
+		v.form.Cost = m.cost
 		all := v.choices
 		if m.week > 0 {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
@@ -209,7 +210,8 @@ func (a *agenda) planVotes() {
 		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
 	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
-	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日；预算 6 万元，由区财政补助，居民不出钱。"
+	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日。"
+	v.form.Cost = "预算 6 万元，由区财政补助，居民不出钱。"
 	a.planInWeek(19, v.propose, v.publishRoll)
 }
 

@@ -26,8 +26,11 @@ const (
 // MaxExtension is the longest extension that can be stated on the notice, in days: three months, as 深圳 had it.
 const MaxExtension = 90
 
-// MaxEffect is the longest text on what is done when the vote passes, in characters: it is printed on the notice.
-const MaxEffect = 500
+// The longest texts on what is done when the vote passes and on what it costs, in characters: they are printed on the notice.
+const (
+	MaxEffect = 500
+	MaxCost   = 200
+)
 
 // Form is what is filed.
 type Form struct {
@@ -36,6 +39,7 @@ type Form struct {
 	Title          string         `json:"title"`
 	Question       string         `json:"question"`
 	Effect         string         `json:"effect,omitempty"`
+	Cost           string         `json:"cost,omitempty"`
 	Rule           string         `json:"rule"`
 	Counting       rules.Counting `json:"counting"`
 	BuyerKey       rules.BuyerKey `json:"buyer_key,omitempty"`
@@ -123,7 +127,10 @@ func Check(f Form, c Context) []procedure.Finding {
 	if utf8.RuneCountInString(f.Effect) > MaxEffect {
 		out.Block("consent.effect", "effect", "通过后的实施内容最多 %d 字。", MaxEffect)
 	}
-	if strings.TrimSpace(f.Effect) == "" {
+	if utf8.RuneCountInString(f.Cost) > MaxCost {
+		out.Block("consent.cost", "cost", "花多少、谁出最多 %d 字。", MaxCost)
+	}
+	if strings.TrimSpace(f.Effect+f.Cost) == "" {
 		out.Warn("consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
 	}
 	if f.Extension < 0 || f.Extension > MaxExtension {
@@ -176,6 +183,7 @@ type Facts struct {
 	Estate    string            `json:"estate"`
 	Question  string            `json:"question"`
 	Effect    string            `json:"effect,omitempty"`
+	Cost      string            `json:"cost,omitempty"`
 	LegalKind string            `json:"animal"`
 	Rule      rules.ConsentRule `json:"rule"` // pinned: a change of law never changes a running vote
 	Options   rules.RollOptions `json:"options"`
@@ -208,7 +216,7 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 	if err != nil {
 		return Facts{}, err
 	}
-	facts := Facts{Title: f.Scheme(), Estate: f.Estate, Question: f.Question, Effect: f.Effect, LegalKind: f.LegalKind, Rule: rule,
+	facts := Facts{Title: f.Scheme(), Estate: f.Estate, Question: f.Question, Effect: f.Effect, Cost: f.Cost, LegalKind: f.LegalKind, Rule: rule,
 		Options:   rules.RollOptions{Counting: f.Counting, BuyerKey: f.BuyerKey, ExcludeParking: f.ExcludeParking},
 		Revisable: f.Revisable, Hidden: f.Hidden == nil || *f.Hidden, Sealed: true, Extension: f.Extension, Platform: f.Platform,
 		Community: by.Unit, Organiser: by.Role, Proposer: f.Proposer, Meeting: f.AffectsAll, VoteOnly: f.VoteOnly}

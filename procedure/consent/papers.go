@@ -60,7 +60,7 @@ func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, 
 	if err != nil {
 		return procedure.Posted{}, err
 	}
-	effect := cmp.Or(f.Effect, "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
+	effect := cmp.Or(strings.TrimSpace(f.Effect+"\n"+f.Cost), "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
 	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"

@@ -28,7 +28,8 @@ func figures(t *testing.T) map[string]int64 {
 func TestNoticePaper(t *testing.T) {
 	t.Parallel()
 	form := good()
-	form.Effect, form.Extension, form.Revisable = "更换外墙保温，预算 60 万元，从维修资金列支。", 10, true
+	form.Effect, form.Extension, form.Revisable = "更换外墙保温。", 10, true
+	form.Cost = "60 万元，从维修资金列支。"
 	facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 	require.NoError(t, err)
 	facts.Host = HostName("听雨社区", facts.Organiser)
@@ -41,7 +42,7 @@ func TestNoticePaper(t *testing.T) {
 	require.Equal(t, "听雨社区业主委员会", p.Signed)
 	require.Equal(t, "2026-10-08", p.Until)
 	for _, says := range []string{
-		"一、表决什么\n是否同意？", "二、通过后做什么、多少钱、谁出\n" + form.Effect,
+		"一、表决什么\n是否同意？", "二、通过后做什么、多少钱、谁出\n" + form.Effect + "\n" + form.Cost,
 		"三、什么时候表决\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。参与不足规定比例的，表决期延长一次，共 10 日。",
 		"四、怎样表决", "投票口令信", "不接受委托", "五、怎样计票", "3/4",
 	} {

@@ -271,6 +271,17 @@ export async function byMenu(page, entry, view) {
   }
 }
 
+/** Presses the switch of a residents' page until its text has a size: 18px, 24px or 30px. */
+export async function setTextSize(page, px) {
+  const toggle = page.getByRole("button", { name: /^(放大|还原)字号$/ });
+  await toggle.waitFor();
+  const size = () => page.evaluate(() => getComputedStyle(document.documentElement).fontSize);
+  for (let presses = 0; presses < 3 && (await size()) !== px; presses++) {
+    await toggle.click();
+  }
+  assert.equal(await size(), px);
+}
+
 /** The small sentence that comes and goes at the top of the page. */
 export async function told(page, text) {
   await page.locator(".ant-message-notice", { hasText: text }).first().waitFor();

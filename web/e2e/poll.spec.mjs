@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { enter, overflow, serving, shot, sizes, told } from "./browser.mjs";
+import { enter, overflow, serving, shot, sizes, told, setTextSize } from "./browser.mjs";
 import { readPdf } from "./pdf.mjs";
 import { organiser, photo, roll, Vote, witness } from "./vote.mjs";
 
@@ -39,7 +39,6 @@ async function nameOf(page, login) {
 /** Votes on the residents' page and returns the number of the receipt. */
 async function byCode(page, code, words) {
   await page.goto(`/v#${code}`);
-  await page.getByRole("button", { name: "去选择" }).click();
   await page.getByLabel(words, { exact: true }).check();
   await page.getByRole("button", { name: "下一步，确认" }).click();
   await page.getByRole("button", { name: `确认${words}，提交` }).click();
@@ -140,10 +139,10 @@ for (const size of ["wide", "phone"]) {
       }),
     );
 
-    step("is voted on by code in four screens, and once although the network fails", () =>
+    step("is voted on by code on a ballot, and once although the network fails", () =>
       on(async (page) => {
         await page.goto("/v");
-        await page.getByRole("button", { name: "特大字" }).click();
+        await setTextSize(page, "30px");
         await page.getByLabel("口令").fill(codes[0].slice(0, -1));
         await page.getByRole("button", { name: "下一步" }).click();
         await page.getByRole("alert").getByText("现在是 15 位").waitFor();
@@ -151,7 +150,6 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("button", { name: "下一步" }).click();
         await page.getByRole("heading", { name: "外墙与屋面改造" }).waitFor();
         await shot(page, `vote-notice-${size}`);
-        await page.getByRole("button", { name: "去选择" }).click();
         await page.getByLabel("不同意").check();
         await page.getByRole("button", { name: "下一步，确认" }).click();
 
@@ -187,7 +185,6 @@ for (const size of ["wide", "phone"]) {
         // The last one counts.
         await page.getByRole("button", { name: "返回，更改选择" }).click();
         await page.getByText("您的票已网上表决：不同意").waitFor();
-        await page.getByRole("button", { name: "更改我的选择" }).click();
         await page.getByLabel("同意", { exact: true }).check();
         await page.getByRole("button", { name: "下一步，确认" }).click();
         await page.getByRole("button", { name: "确认同意，提交" }).click();
@@ -235,7 +232,7 @@ for (const size of ["wide", "phone"]) {
         // Whoever has voted on paper cannot vote again by code.
         await page.goto(`/v#${codes[7]}`);
         await page.getByText("此票已由纸质票表决").waitFor();
-        assert.equal(await page.getByRole("button", { name: "去选择" }).count(), 0);
+        assert.equal(await page.getByRole("radio").count(), 0);
       }),
     );
 

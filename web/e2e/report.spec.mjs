@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { fitForAll, seen, spoken } from "./access.mjs";
-import { enter, overflow, serving, shot, sizes, told } from "./browser.mjs";
+import { enter, overflow, serving, shot, sizes, told, setTextSize } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -137,10 +137,10 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     await page.getByLabel("还没有解决").check();
     await page.getByLabel("现在是什么情况").fill("亮了一晚上，又不亮了。");
     await usable(page, "asked");
-    await button(page, "特大字").click();
+    await setTextSize(page, "30px");
     await page.setViewportSize({ width: 320, height: 568 });
     assert.ok((await overflow(page)) <= 0, "it is wider than the smallest phone");
-    await button(page, "标准字").click();
+    await setTextSize(page, "18px");
     await page.setViewportSize(sizes.phone);
     await button(page, "提交答复").click();
     await page.getByText("您答复：还没有解决").waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { fitForAll, smallTargets, smallTexts, spoken, violations } from "./access.mjs";
-import { enter, serving, shot, sizes } from "./browser.mjs";
+import { enter, serving, setTextSize, shot, sizes } from "./browser.mjs";
 import { organiser, Vote } from "./vote.mjs";
 
 let vote;
@@ -44,6 +44,12 @@ async function tabTo(page, element) {
 /** Waits for a new screen. It has arrived once its heading has the focus: that is where a screen reader begins. */
 const arrive = (page, name) => page.locator("h1:focus", { hasText: name }).waitFor();
 
+/** Whether an element is on a phone's screen without scrolling. */
+async function isInSight(element) {
+  const box = await element.boundingBox();
+  return box.y >= 0 && box.y + box.height <= sizes.phone.height;
+}
+
 describe("the measures", () => {
   it("find what is wrong with a page", () =>
     at.visit("phone", async (page) => {
@@ -66,13 +72,12 @@ describe("the measures", () => {
 
 for (const size of ["wide", "phone"]) {
   for (const [mode, px] of Object.entries(textSizes)) {
-    it(`shows four screens that everybody can read and touch (${size}, ${mode})`, () =>
+    it(`shows screens that everybody can read and touch (${size}, ${mode})`, () =>
       at.visit(size, async (page) => {
         const code = codes.pop();
         const name = `${size}-${px}`;
         await page.goto("/v");
-        await button(page, mode).click();
-        assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize), px);
+        await setTextSize(page, px);
         await button(page, "下一步").click();
         await page.getByRole("alert").waitFor();
         await fitForAll(page);
@@ -81,12 +86,12 @@ for (const size of ["wide", "phone"]) {
         await page.getByLabel("投票口令").fill(code);
         await button(page, "下一步").click();
         await heading(page, "外墙与屋面改造").waitFor();
-        await page.getByText("计票规则原文").click();
+        await page.getByText("方案全文和通过条件").click();
+        await page.getByText("谁看得到我的选择和信息").click();
         await page.getByText("计票单位：业主").waitFor();
         await fitForAll(page);
         await shot(page, `resident-notice-${name}`);
 
-        await button(page, "去选择").click();
         await button(page, "下一步，确认").click();
         await page.getByRole("alert").waitFor();
         await fitForAll(page);
@@ -126,6 +131,22 @@ for (const size of ["wide", "phone"]) {
     }));
 }
 
+it("shows the question, the cost, the choices and the button on a phone's first screen", () =>
+  at.visit("phone", async (page) => {
+    await page.goto(`/v#${codes.pop()}`);
+    await setTextSize(page, "18px");
+    for (const part of [
+      heading(page, "是否同意《听雨花园外墙与屋面改造方案》？"),
+      page.getByRole("definition").filter({ hasText: /^预算 60 万元/ }),
+      page.getByLabel("弃权"),
+      button(page, "下一步，确认"),
+    ]) {
+      assert.ok(await isInSight(part), `${part} is out of sight`);
+    }
+    assert.equal(await page.getByRole("radio", { checked: true }).count(), 0);
+    await shot(page, "resident-ballot");
+  }));
+
 it("is done by keyboard alone, is read out in order, and is found again with the code", () =>
   at.visit("phone", async (page) => {
     const code = codes.pop();
@@ -134,7 +155,9 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     const field = page.getByLabel("投票口令");
 
     // An error belongs to its field.
-    await tabTo(page, button(page, "特大字"));
+    await setTextSize(page, "18px");
+    await tabTo(page, button(page, "放大字号"));
+    await page.keyboard.press("Enter");
     await page.keyboard.press("Enter");
     await tabTo(page, field);
     await page.keyboard.type("1234");
@@ -147,18 +170,8 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await page.keyboard.type(code);
     await page.keyboard.press("Enter");
 
-    // A new screen is read from its heading on: what it is, what follows, by which rule.
+    // A new screen is read from its heading on, which is the question.
     await arrive(page, "外墙与屋面改造");
-    assert.deepEqual(await page.getByRole("heading").allInnerTexts(), [
-      "听雨花园：外墙与屋面改造",
-      "通过以后",
-      "没有通过",
-      "怎样算通过",
-    ]);
-    await tabTo(page, button(page, "去选择"));
-    await page.keyboard.press("Enter");
-
-    await arrive(page, "请选择");
     await tabTo(page, page.getByLabel("同意", { exact: true }));
     await page.keyboard.press("Enter");
     await page.getByRole("alert").getByText("请先选择同意、不同意或者弃权。").waitFor();
@@ -187,9 +200,6 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await tabTo(page, button(page, "返回，更改选择"));
     await page.keyboard.press("Enter");
     await arrive(page, "外墙与屋面改造");
-    await tabTo(page, button(page, "更改我的选择"));
-    await page.keyboard.press("Enter");
-    await arrive(page, "请选择");
     await tabTo(page, page.getByLabel("同意", { exact: true }));
     await page.keyboard.press("Space");
     await page.keyboard.press("Enter");
@@ -205,16 +215,14 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await arrive(page, "输入投票口令");
     assert.equal(await live(page).innerText(), "");
 
-    // Whoever has the code finds the own vote first, and the next button in sight; nobody types the code again to come back.
+    // Whoever has the code finds the own vote first; nobody types the code again to come back.
     await page.goto("/v");
     await field.fill(code);
     await button(page, "下一步").click();
     await arrive(page, "外墙与屋面改造");
     const own = page.getByText("您的票已网上表决：同意。");
-    for (const seen of [own, button(page, "更改我的选择")]) {
-      const box = await seen.boundingBox();
-      assert.ok(box.y >= 0 && box.y + box.height <= sizes.phone.height, "it is out of sight");
-    }
+    assert.ok(await isInSight(own));
+    await page.getByText("方案全文和通过条件").click();
     await page.getByRole("link", { name: "查看公告全文" }).click();
     await page.getByRole("heading", { name: "表决事项" }).waitFor();
     await page.goBack();

@@ -8,7 +8,7 @@ interface Props {
   onOpen: (code: string) => void;
 }
 
-/** Screen 1: the personal code from the letter. */
+/** Asks for the personal code from the letter. */
 export function CodeScreen({ code, busy, problem, onOpen }: Props) {
   const [text, setText] = useState(code);
   const field = useRef<HTMLInputElement>(null);
@@ -20,7 +20,7 @@ export function CodeScreen({ code, busy, problem, onOpen }: Props) {
     }
   }, [problem]);
   return (
-    <Screen step={1} title="输入投票口令">
+    <Screen title="输入投票口令">
       <p id="code-hint">投票口令印在给您的信上，共 16 位，四位一组。扫描信上的二维码就不用输入。</p>
       <form
         noValidate

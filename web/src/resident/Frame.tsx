@@ -1,15 +1,12 @@
 import { type ReactNode, useEffect, useState } from "react";
 
-const sizes = [
-  { px: 18, label: "标准", title: "标准字" },
-  { px: 24, label: "大", title: "大字" },
-  { px: 30, label: "特大", title: "特大字" },
-];
+const sizes = [18, 24, 30];
 const remembered = "gongzhi.text-size";
 
 /** What every screen for residents has: the name, and the switch of the size of the text. */
 export function Frame({ name, children }: { name: string; children: ReactNode }) {
   const [size, setSize] = useState(() => read() ?? 18);
+  const larger = sizes.find((px) => px > size);
   useEffect(() => {
     document.documentElement.style.fontSize = `${size}px`;
     try {
@@ -21,22 +18,10 @@ export function Frame({ name, children }: { name: string; children: ReactNode })
   return (
     <>
       <header className="r-top">
-        <p className="r-brand">共治 · {name}</p>
-        <fieldset className="r-sizes">
-          <legend className="r-hidden">文字大小</legend>
-          {sizes.map((s) => (
-            <button
-              key={s.px}
-              type="button"
-              className="r-size"
-              aria-pressed={size === s.px}
-              aria-label={s.title}
-              onClick={() => setSize(s.px)}
-            >
-              {s.label}
-            </button>
-          ))}
-        </fieldset>
+        <p className="r-brand">{name}</p>
+        <button type="button" className="r-link" onClick={() => setSize(larger ?? 18)}>
+          {larger ? "放大字号" : "还原字号"}
+        </button>
       </header>
       <main className="r-main">{children}</main>
     </>
@@ -46,7 +31,7 @@ export function Frame({ name, children }: { name: string; children: ReactNode })
 function read(): number | undefined {
   try {
     const px = Number(localStorage.getItem(remembered));
-    return sizes.some((s) => s.px === px) ? px : undefined;
+    return sizes.includes(px) ? px : undefined;
   } catch {
     return undefined;
   }

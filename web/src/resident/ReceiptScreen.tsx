@@ -19,7 +19,7 @@ interface Props {
   onLeave: () => void;
 }
 
-/** Screen 4: the ballot has arrived, and this is how to find it again. */
+/** The ballot has arrived, and this is how to find it again. */
 export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }: Props) {
   const [picture, setPicture] = useState<string>();
   const [problem, setProblem] = useState<string>();
@@ -37,7 +37,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
   };
 
   return (
-    <Screen step={4} title={fresh ? "您的票已收到" : "您的票"}>
+    <Screen title={fresh ? "您的票已收到" : "您的票"}>
       <div className="r-receipt">
         <p>
           {vote.poll.title}

@@ -4,32 +4,39 @@ import type { OpenedVote, VoteReceipt } from "../api/types";
 import { withBase } from "../lib/base";
 import { choiceLabels, codeProblem, plainCode } from "../lib/votes";
 import { openVote } from "./api";
-import { ChooseScreen } from "./ChooseScreen";
+import { BallotScreen } from "./BallotScreen";
 import { CodeScreen } from "./CodeScreen";
-import { NoticeScreen } from "./NoticeScreen";
-import { forget, recall } from "./pending";
+import { Frame } from "./Frame";
+import { forget } from "./pending";
 import { ReceiptScreen } from "./ReceiptScreen";
 
-type Where = "code" | "notice" | "choose" | "receipt";
+type Where = "code" | "ballot" | "receipt";
 
-/** Code, what is voted on, choice, receipt: no step has a time limit, and nothing entered is lost on the way. */
+/** Code, ballot, receipt: no step has a time limit, and nothing entered is lost on the way. */
 export function VotePage() {
   const [said, setSaid] = useState("");
+  const [opened, setOpened] = useState<OpenedVote>();
+  const voters = opened?.poll.counting === "业主" ? "业主" : "居民";
   return (
-    <>
+    <Frame name={opened ? `${opened.poll.estate}${voters}表决` : "共治 · 表决"}>
       {/* It stands here before it has anything to say: a region that comes with its text is not read out. */}
       <p className="r-hidden" role="status">
         {said}
       </p>
-      <Screens onSay={setSaid} />
-    </>
+      <Screens opened={opened} setOpened={setOpened} onSay={setSaid} />
+    </Frame>
   );
 }
 
-function Screens({ onSay }: { onSay: (words: string) => void }) {
+interface ScreensProps {
+  opened?: OpenedVote;
+  setOpened: (vote?: OpenedVote) => void;
+  onSay: (words: string) => void;
+}
+
+function Screens({ opened, setOpened, onSay }: ScreensProps) {
   const [where, setWhere] = useState<Where>("code");
   const [code, setCode] = useState(() => plainCode(given()));
-  const [opened, setOpened] = useState<OpenedVote>();
   const [cast, setCast] = useState<VoteReceipt>();
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -51,15 +58,14 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
         setOpened(vote);
         setCast(undefined);
         onSay("");
-        // A ballot that was sent before the page was loaded anew waits for its answer.
-        setWhere(recall(plain) && vote.poll.state === "open" ? "choose" : "notice");
+        setWhere("ballot");
       } catch (error) {
         setProblem(errorMessage(error));
       } finally {
         setBusy(false);
       }
     },
-    [onSay],
+    [onSay, setOpened],
   );
 
   // A link from the letter carries the code; another link opened in the same tab begins anew.
@@ -106,26 +112,17 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
       />
     );
   }
-  if (where === "choose") {
-    return (
-      <ChooseScreen
-        vote={opened}
-        code={code}
-        onBack={() => setWhere("notice")}
-        onDone={(r) => {
-          setCast(r);
-          onSay(`您的票已收到：${choiceLabels[r.choice]}。`);
-          setWhere("receipt");
-        }}
-      />
-    );
-  }
   return (
-    <NoticeScreen
+    <BallotScreen
       vote={opened}
-      onNext={() => setWhere("choose")}
+      code={code}
       onReceipt={() => setWhere("receipt")}
       onLeave={leave}
+      onDone={(r) => {
+        setCast(r);
+        onSay(`您的票已收到：${choiceLabels[r.choice]}。`);
+        setWhere("receipt");
+      }}
     />
   );
 }

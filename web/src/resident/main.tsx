@@ -1,6 +1,5 @@
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { Frame } from "./Frame";
 import "./resident.css";
 import { VotePage } from "./VotePage";
 
@@ -10,9 +9,7 @@ const root = document.getElementById("root");
 if (root) {
   createRoot(root).render(
     <StrictMode>
-      <Frame name="表决">
-        <VotePage />
-      </Frame>
+      <VotePage />
     </StrictMode>,
   );
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"fmt"
+	"strings"
 
 	"gongzhi/internal/features/polls/ballot"
 )
@@ -14,14 +15,19 @@ type Follows struct {
 	Fails  []string `json:"fails" doc:"what follows when it does not"`
 }
 
+// describeEffect returns what is done when a vote passes and what it costs, each on a line.
+func describeEffect(p ballot.Poll) string {
+	return strings.TrimSpace(p.Effect + "\n" + p.Cost)
+}
+
 // describeConsequences returns, in Chinese, what a vote needs to pass and what follows if it passes or fails.
 func describeConsequences(p ballot.Poll) Follows {
 	f := Follows{Plain: []string{}}
 	if p.Frozen {
 		f.Plain = p.Rule.Plain(p.Options.Counting, p.All)
 	}
-	if p.Effect != "" {
-		f.Passes = append(f.Passes, p.Effect)
+	if effect := describeEffect(p); effect != "" {
+		f.Passes = append(f.Passes, effect)
 	}
 	f.Passes = append(f.Passes, "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。")
 	for _, c := range p.Rule.Conditions {

@@ -31,6 +31,15 @@ func TestVotersAreToldWhoReads(t *testing.T) {
 	}
 }
 
+func TestTheBallotHasItsCostApart(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Effect, terms.Cost = "建充电棚。", "12 万元。" })
+	head := open(w.Client(), codeOf(w, "0003")).Poll
+	require.Equal(t, []string{"建充电棚。", "12 万元。"}, []string{head.Work, head.Cost})
+	require.Equal(t, "建充电棚。\n12 万元。", head.Effect, "papers and older programs read both in one text")
+	require.Equal(t, head.Effect, head.Passes[0])
+}
+
 // TestOthersReadNoChoices: neither the figures of a building nor an objection tell choices to other readers of the case.
 func TestOthersReadNoChoices(t *testing.T) {
 	t.Parallel()

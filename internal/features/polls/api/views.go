@@ -114,6 +114,8 @@ type PollHead struct {
 	Title      string          `json:"title"`
 	Question   string          `json:"question"`
 	Effect     string          `json:"effect,omitempty" doc:"what is done when it passes, what it costs and who pays"`
+	Work       string          `json:"work,omitempty" doc:"effect without the text of cost"`
+	Cost       string          `json:"cost,omitempty" doc:"what it costs and who pays, if that was given apart"`
 	Estate     string          `json:"estate"`
 	Organiser  string          `json:"organiser"`
 	Notice     string          `json:"notice"`
@@ -124,6 +126,7 @@ type PollHead struct {
 	Counting   string          `json:"counting" doc:"业主, 户 or 居民"`
 	PublicLink string          `json:"public_link" doc:"the public page of the vote"`
 	ReadBy     string          `json:"read_by,omitempty" doc:"who can read how somebody voted, before the close and after it"`
+	Caution    string          `json:"caution,omitempty" doc:"read_by in one sentence"`
 	Personal   personal.Notice `json:"personal" doc:"what becomes of the data of voters"`
 	Follows
 }

@@ -181,9 +181,10 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 	}
 	units, err := h.Access.Units(ctx)
 	return PollHead{
-		Number: p.Number, Title: p.Title, Question: p.Question, Effect: p.Effect, Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
+		Number: p.Number, Title: p.Title, Question: p.Question, Effect: describeEffect(p), Work: p.Effect, Cost: p.Cost,
+		Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
 		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicPageURL(ctx, p.Number),
-		ReadBy: describeWhoReadsChoices(p), Personal: h.Periods.Notice(),
+		ReadBy: describeWhoReadsChoices(p), Caution: p.Caution(), Personal: h.Periods.Notice(),
 		Follows: describeConsequences(p),
 	}, err
 }

@@ -52,7 +52,8 @@ type Terms struct {
 	LegalKind LegalKind         `json:"animal"`
 	Title     string            `json:"title"`            // 听雨花园外墙与屋面改造
 	Question  string            `json:"question"`         // what is voted on, as on the ballot
-	Effect    string            `json:"effect,omitempty"` // what is done when it passes, what it costs and who pays
+	Effect    string            `json:"effect,omitempty"` // what is done when it passes
+	Cost      string            `json:"cost,omitempty"`   // what it costs and who pays; if empty, Effect may say so
 	Estate    string            `json:"estate"`           // 听雨花园
 	Rule      rules.ConsentRule `json:"rule"`
 	Options   rules.RollOptions `json:"options"` // the unit of counting and who is the same buyer

@@ -77,6 +77,17 @@ func (p Poll) Disclosure() string {
 	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" + p.describePublishedData()
 }
 
+// Caution is Disclosure in one sentence, which stands beside the choices on the voter's page.
+func (p Poll) Caution() string {
+	switch {
+	case !p.Sealed:
+		return "这是记名表决：计票以后会公布每户的选择。"
+	case p.Reveals():
+		return "这是记名表决：公布结果以后，别人可能推算出您选了什么。"
+	}
+	return "这是记名表决：经办的人查得到您选了什么，公布的结果里不写。"
+}
+
 // describePublishedData returns the Chinese text that tells voters what is published after the count, and what it reveals.
 func (p Poll) describePublishedData() string {
 	const unanimous = "投票的人都选得一样时，每个人的选择也就公开了。"

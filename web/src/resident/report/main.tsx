@@ -10,7 +10,7 @@ const root = document.getElementById("root");
 if (root) {
   createRoot(root).render(
     <StrictMode>
-      <Frame name="办事">
+      <Frame name="共治 · 办事">
         <ReportPage />
       </Frame>
     </StrictMode>,

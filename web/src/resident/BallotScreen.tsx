@@ -7,26 +7,30 @@ import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
 import { forget, type Pending, recall, remember } from "./pending";
 import { Problem, Screen } from "./Screen";
+import { Essentials, Particulars, Standing } from "./VoteFacts";
 
 const choices: Choice[] = ["yes", "no", "abstain"];
 
 interface Props {
   vote: OpenedVote;
   code: string;
-  onBack: () => void;
+  onReceipt: () => void;
+  onLeave: () => void;
   onDone: (receipt: VoteReceipt) => void;
 }
 
-/** Screen 3: choose, then confirm on the same screen. */
-export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
-  const pending = useRef<Pending | undefined>(recall(code));
+/** The ballot: the question, its cost and the choices on one screen, and then the confirmation. */
+export function BallotScreen({ vote, code, onReceipt, onLeave, onDone }: Props) {
+  const { poll, voter } = vote;
+  // A ballot that was sent before the page was loaded anew waits for its answer.
+  const pending = useRef<Pending | undefined>(poll.state === "open" ? recall(code) : undefined);
   const [choice, setChoice] = useState<Choice | undefined>(pending.current?.choice);
   const [confirming, setConfirming] = useState(Boolean(pending.current));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<ApiError | string | undefined>(
     pending.current ? "上一次提交还不知道是否送达，请再提交一次，不会重复计票。" : undefined,
   );
-  const notice = vote.poll.personal.version;
+  const notice = poll.personal.version;
   const unknown = problem instanceof ApiError && problem.unknown;
 
   const send = useCallback(async () => {
@@ -71,7 +75,7 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
       <p>{typeof problem === "string" ? problem : problem.sentence}</p>
       {problem instanceof ApiError && problem.code === "poll.closed" && (
         <p>
-          <a className="r-link" href={withBase(`/gs/${encodeURIComponent(vote.poll.number)}`)}>
+          <a className="r-link" href={withBase(`/gs/${encodeURIComponent(poll.number)}`)}>
             查看公告和结果
           </a>
         </p>
@@ -81,8 +85,8 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
 
   if (confirming && choice) {
     return (
-      <Screen step={3} title="请确认您的选择" key="confirm">
-        <p className="r-question">{vote.poll.question}</p>
+      <Screen title="请确认您的选择" key="confirm">
+        <p className="r-question">{poll.question}</p>
         <p className="r-chosen">
           <span className="r-quiet">您选择：</span>
           <strong>{choiceLabels[choice]}</strong>
@@ -97,56 +101,69 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
       </Screen>
     );
   }
-  return (
-    <Screen step={3} title="请选择" key="choose">
-      <form
-        onSubmit={(e) => {
-          e.preventDefault();
-          if (!choice) {
-            setProblem("请先选择同意、不同意或者弃权。");
-            return;
-          }
-          setProblem(undefined);
-          setConfirming(true);
-        }}
+  const form = (
+    <form
+      onSubmit={(e) => {
+        e.preventDefault();
+        if (!choice) {
+          setProblem("请先选择同意、不同意或者弃权。");
+          return;
+        }
+        setProblem(undefined);
+        setConfirming(true);
+      }}
+    >
+      <div
+        className="r-choices"
+        role="radiogroup"
+        aria-label={poll.question}
+        aria-required
+        aria-invalid={problem ? true : undefined}
+        aria-describedby={problem ? "choice-problem" : undefined}
       >
-        <div
-          className="r-choices"
-          role="radiogroup"
-          aria-labelledby="choice-question"
-          aria-required
-          aria-invalid={problem ? true : undefined}
-          aria-describedby={problem ? "choice-problem" : undefined}
-        >
-          <p id="choice-question" className="r-question">
-            {vote.poll.question}
-          </p>
-          {/* In large type the first screen's button is in view before the cost is. */}
-          {vote.poll.effect && <p className="r-pre">{vote.poll.effect}</p>}
-          {choices.map((value) => (
-            <label key={value} className={choice === value ? "r-choice r-choice-on" : "r-choice"}>
-              <input
-                type="radio"
-                name="choice"
-                value={value}
-                checked={choice === value}
-                onChange={() => {
-                  setChoice(value);
-                  setProblem(undefined);
-                }}
-              />
-              <span>{choiceLabels[value]}</span>
-            </label>
-          ))}
-        </div>
-        {trouble}
-        <button type="submit" className="r-button r-main-button">
-          下一步，确认
-        </button>
-      </form>
-      <button type="button" className="r-button" onClick={onBack}>
-        返回
+        {choices.map((value) => (
+          <label key={value} className={choice === value ? "r-choice r-choice-on" : "r-choice"}>
+            <input
+              type="radio"
+              name="choice"
+              value={value}
+              checked={choice === value}
+              onChange={() => {
+                setChoice(value);
+                setProblem(undefined);
+              }}
+            />
+            <span>{choiceLabels[value]}</span>
+          </label>
+        ))}
+      </div>
+      {trouble}
+      <p className="r-quiet">
+        {poll.revisable ? "截止前可以改。" : "提交以后不能改。"}
+        {poll.caution}
+      </p>
+      <button type="submit" className="r-button r-main-button">
+        下一步，确认
       </button>
+    </form>
+  );
+  return (
+    <Screen title={poll.question} key="choose">
+      {vote.training && <p className="r-problem">演练环境：这里的内容只供练习，不作数。</p>}
+      <Standing vote={vote} onReceipt={onReceipt} />
+      <Essentials poll={poll} />
+      <p className="r-voter">
+        <span>
+          <span className="r-quiet">您的票：</span>
+          {voter.masked}
+          {voter.units && voter.units.length > 1 && `等 ${voter.units.length} 处，合计一票`}
+        </span>
+        <button type="button" className="r-link" onClick={onLeave}>
+          {vote.may_vote && vote.ballots.length === 0 ? "不是我" : "退出"}
+        </button>
+      </p>
+      {vote.may_vote && form}
+      <Particulars vote={vote} />
     </Screen>
   );
 }

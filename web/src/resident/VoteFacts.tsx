@@ -1,0 +1,128 @@
+import type { OpenedVote } from "../api/types";
+import { withBase } from "../lib/base";
+import { endMoment, longMoment } from "../lib/dates";
+import { channelLabels, choiceLabels, squareMetres } from "../lib/votes";
+
+type Poll = OpenedVote["poll"];
+
+/** What is done, what it costs, and until when one may vote. */
+export function Essentials({ poll }: { poll: Poll }) {
+  return (
+    <dl className="r-essentials">
+      {poll.work && (
+        <div>
+          <dt>做什么</dt>
+          <dd className="r-pre">{poll.work}</dd>
+        </div>
+      )}
+      {poll.cost && (
+        <div>
+          <dt>花多少</dt>
+          <dd>
+            <strong>{poll.cost}</strong>
+          </dd>
+        </div>
+      )}
+      <div>
+        <dt>截止</dt>
+        <dd>{poll.closes ? endMoment(poll.closes).replace(/^\d+年/, "") : "另行公布"}</dd>
+      </div>
+    </dl>
+  );
+}
+
+/** The vote that one has cast, and why one cannot vote now. Nothing for a voter whose first vote is awaited. */
+export function Standing({ vote, onReceipt }: { vote: OpenedVote; onReceipt: () => void }) {
+  const ballot = vote.ballots[0];
+  if (!ballot && vote.may_vote) {
+    return null;
+  }
+  return (
+    <div className="r-state">
+      {ballot && (
+        <p>
+          <strong>
+            您的票已{channelLabels[ballot.channel]}表决：{choiceLabels[ballot.choice]}。
+          </strong>
+        </p>
+      )}
+      <p>{describeState(vote)}</p>
+      {ballot && (
+        <button type="button" className="r-link" onClick={onReceipt}>
+          查看我的回执
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** All else that a voter may want to read, folded: the rule, what follows, and who reads the choice. */
+export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
+  return (
+    <div className="r-folds">
+      <details>
+        <summary className="r-summary">方案全文和通过条件</summary>
+        <div className="r-screen">
+          <p>
+            {poll.title}。{poll.opens && `${longMoment(poll.opens)}起表决。`}
+            {voter.weight.area > 0 && `您的专有部分面积是 ${squareMetres(voter.weight.area)} 平方米。`}
+          </p>
+          <h2>怎样算通过</h2>
+          <Lines of={poll.plain} />
+          <p className="r-pre r-quiet">{poll.notice}</p>
+          <h2>通过以后</h2>
+          <Lines of={poll.passes.filter((line) => line !== poll.effect)} />
+          <h2>没有通过</h2>
+          <Lines of={poll.fails} />
+          <p>
+            <a className="r-link" href={withBase(`/gs/${encodeURIComponent(poll.number)}`)}>
+              查看公告全文
+            </a>
+          </p>
+        </div>
+      </details>
+      <details>
+        <summary className="r-summary">谁看得到我的选择和信息</summary>
+        <div className="r-screen">
+          <p>{poll.read_by}</p>
+          <p>{poll.personal.text}</p>
+        </div>
+      </details>
+    </div>
+  );
+}
+
+function Lines({ of }: { of: string[] }) {
+  return (
+    of.length > 0 && (
+      <ul className="r-lines">
+        {of.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    )
+  );
+}
+
+/** Whether a vote can be changed, or why none can be cast. */
+function describeState({ poll, ballots }: OpenedVote): string {
+  const ballot = ballots[0];
+  switch (poll.state) {
+    case "preparing":
+      return poll.opens
+        ? `表决还没有开始，${longMoment(poll.opens)}起可以表决。`
+        : "表决还没有开始，开始时间另行公布。";
+    case "open":
+      if (!ballot) {
+        return "现在不能在网上表决。有疑问请联系组织者。";
+      }
+      if (ballot.channel !== "web") {
+        return `此票已由${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。有疑问请联系组织者。`;
+      }
+      return poll.revisable ? "要更改，请在下面重新选择，以最后一次为准。" : "这次表决提交后不能更改。";
+    case "void":
+      return "这次表决已作废。";
+    default:
+      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${ballot ? "" : "没有收到您的票。"}${poll.result ? `结果：${poll.result}。` : ""}`;
+  }
+}

@@ -1,5 +1,6 @@
 // Builds task.html, the page that a message opens on a phone. It has the console's sign-in and answer forms in a fraction of the bytes: Preact
-// stands in for React, and native controls for antd. It runs after the console's build, and adds to its folder.
+// stands in for React, native controls for antd, and a few lines for the router.
+// It runs after the console's build, and adds to its folder.
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
 import { common, compressAll } from "./vite.config.ts";
@@ -7,9 +8,9 @@ import { common, compressAll } from "./vite.config.ts";
 const own = (name: string) => fileURLToPath(new URL(`./src/app/task/${name}`, import.meta.url));
 
 // What the console loads on demand needs its libraries. Except for these modules, the page links to the console in their place.
-const light = /\/(ReauthDialog|dingTalkCode)$/;
+const light = /\/(ReauthDialog|dingTalkCode|CorrectionForm|LinkedForm)$/;
 
-const expected = /^(MODULE_LEVEL_DIRECTIVE|INEFFECTIVE_DYNAMIC_IMPORT|IMPORT_IS_UNDEFINED .*useOptimistic)/;
+const expected = /^(MODULE_LEVEL_DIRECTIVE|INEFFECTIVE_DYNAMIC_IMPORT)/;
 
 function linkToConsole(): Plugin {
   return {
@@ -26,6 +27,8 @@ export default defineConfig({
     alias: [
       { find: /^antd$/, replacement: own("antd/index.ts") },
       { find: /^@ant-design\/icons$/, replacement: own("icons.tsx") },
+      { find: /^\.\.\/launch\/FormFields$/, replacement: own("ShortFields.tsx") },
+      { find: /^react-router$/, replacement: own("router.tsx") },
       { find: /^react(-dom)?$/, replacement: "preact/compat" },
       { find: /^react-dom\/client$/, replacement: "preact/compat/client" },
       { find: /^react\/jsx-runtime$/, replacement: "preact/jsx-runtime" },
@@ -34,7 +37,7 @@ export default defineConfig({
   build: {
     ...common.build,
     manifest: "manifest-task.json",
-    // The libraries have directives for React's server components, and the router looks for features of React that it can do without.
+    // The libraries have directives for React's server components.
     rolldownOptions: {
       input: ["task.html"],
       onLog: (level, log, report) => (expected.test(`${log.code} ${log.message}`) ? undefined : report(level, log)),

@@ -34,7 +34,7 @@ export function noteAnswering(): void {
 }
 
 /**
- * Stands for every part of a page that the console loads on demand: a form, or the papers of a feature. A task that has one from the start
+ * Stands for every part of a page that the console loads on demand: a long form, or the papers of a feature. A task that has one from the start
  * opens in the console at once. Otherwise it is a link, and `data-pending` keeps the answer from being sent without that part:
  * submitting follows the link.
  */

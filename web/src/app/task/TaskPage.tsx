@@ -1,6 +1,6 @@
 import { Button } from "antd";
 import { useState } from "react";
-import { Link, useParams, useSearchParams } from "react-router";
+import { Link, useSearchParams } from "react-router";
 import type { CaseDetail } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { Sentence } from "../../components/Sentence";
@@ -11,8 +11,7 @@ import { useMe } from "../session";
 import { isPhone, noteAnswering, ToConsole } from "./InConsole";
 
 /** The task that a message names, to be answered without the rest of the console. */
-export function TaskPage() {
-  const { number = "" } = useParams();
+export function TaskPage({ number }: { number: string }) {
   const task = useSearchParams()[0].get("act");
   const [here] = useState(isPhone); // turning the phone does not change the page
   const query = useCase(number);

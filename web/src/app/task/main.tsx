@@ -1,8 +1,11 @@
 import { QueryClientProvider } from "@tanstack/react-query";
+import type { ComponentType } from "react";
 import { createRoot } from "react-dom/client";
-import { BrowserRouter, matchPath, Route, Routes } from "react-router";
 import { trackUserActivity } from "../../api/activity";
 import { caseQuery } from "../../components/useCase";
+// The forms are part of the first load: fetching them later would cost a slow line one more round trip.
+import "../../features/act/CorrectionForm";
+import "../../features/act/LinkedForm";
 import { LoginPage } from "../../features/login/LoginPage";
 import { Component as SSOPage } from "../../features/login/SSOPage";
 import { Component as WorkplacePage } from "../../features/login/WorkplacePage";
@@ -13,23 +16,40 @@ import { queryClient } from "../queryClient";
 import { SignedIn } from "../SignedIn";
 import { Messages } from "./antd/feedback";
 import { isPhone, openConsole, ToConsole } from "./InConsole";
+import { OutletContext, useLocation } from "./router";
 import { TaskPage } from "./TaskPage";
 import "./task.css";
+
+const pages: Record<string, ComponentType> = {
+  "/login": LoginPage,
+  "/login/sso": SSOPage,
+  "/login/workplace": WorkplacePage,
+};
+
+/** The number of the case whose page a path is. */
+function caseAt(path: string): string | undefined {
+  const number = path.match(/^\/cases\/([^/]+)\/?$/)?.[1];
+  return number && decodeURIComponent(number);
+}
+
+function Page() {
+  const { pathname } = useLocation();
+  const number = caseAt(pathname);
+  if (!number) {
+    const Other = pages[pathname] ?? ToConsole;
+    return <Other />;
+  }
+  return (
+    <OutletContext.Provider value={<TaskPage number={number} />}>
+      <SignedIn />
+    </OutletContext.Provider>
+  );
+}
 
 function draw(root: HTMLElement) {
   createRoot(root).render(
     <QueryClientProvider client={queryClient}>
-      <BrowserRouter basename={base || "/"}>
-        <Routes>
-          <Route path="/login" Component={LoginPage} />
-          <Route path="/login/sso" Component={SSOPage} />
-          <Route path="/login/workplace" Component={WorkplacePage} />
-          <Route element={<SignedIn />}>
-            <Route path="/cases/:number" Component={TaskPage} />
-          </Route>
-          <Route path="*" Component={ToConsole} />
-        </Routes>
-      </BrowserRouter>
+      <Page />
       <Messages />
     </QueryClientProvider>,
   );
@@ -38,7 +58,7 @@ function draw(root: HTMLElement) {
 enterBase();
 trackUserActivity(window);
 const root = document.getElementById("root");
-const number = matchPath(`${base}/cases/:number`, window.location.pathname)?.params.number;
+const number = caseAt(window.location.pathname.slice(base.length));
 if (isFramed() || (number && !isPhone())) {
   openConsole();
 } else if (root) {

@@ -54,15 +54,24 @@ export function Button({
   );
 }
 
-type Decorations = { size?: string; prefix?: ReactNode; allowClear?: boolean };
+type Decorations = { size?: string; prefix?: ReactNode; suffix?: ReactNode; allowClear?: boolean };
 
 export function Input({
   size: _size,
   prefix: _prefix,
   allowClear: _clear,
+  suffix,
   ...rest
 }: Omit<ComponentProps<"input">, keyof Decorations> & Decorations) {
-  return <input className="ant-input" autoCapitalize="none" {...rest} />;
+  const input = <input className="ant-input" autoCapitalize="none" {...rest} />;
+  return suffix ? (
+    <span className="row">
+      {input}
+      {suffix}
+    </span>
+  ) : (
+    input
+  );
 }
 
 Input.Password = (props: Parameters<typeof Input>[0]) => <Input {...props} type="password" />;

@@ -141,13 +141,13 @@ func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 		c.locateAtLine(*l)
 		switch k := findFirst(registered, func(k Connection) bool { return k.Name == name }); {
 		case k == nil:
-			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理」的「外部系统」里登记，或者另选一个", name)
+			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理 › 系统对接 › 发出」里登记，或者另选一个", name)
 		case k.Disabled:
-			c.addFlaw("connection.disabled", "「%s」已经停用。请在「管理」的「外部系统」里启用，或者另选一个", name)
+			c.addFlaw("connection.disabled", "「%s」已经停用。请在「管理 › 系统对接 › 发出」里启用，或者另选一个", name)
 		case l.Call != nil && !k.Sends:
-			c.addFlaw("connection.address", "「%s」还没有接收地址。请在「管理」的「外部系统」里填写", name)
+			c.addFlaw("connection.address", "「%s」还没有接收地址。请在「管理 › 系统对接 › 发出」里填写", name)
 		case l.Ask != nil && !k.Answers:
-			c.addFlaw("connection.account", "「%s」还没有答复用的账号。请在「管理」的「外部系统」里选择", name)
+			c.addFlaw("connection.account", "「%s」还没有答复用的账号。请在「管理 › 系统对接 › 发出」里选择", name)
 		}
 	}
 	return c.flaws

@@ -31,7 +31,7 @@ func (s *Service) changedConnection(ctx context.Context, old record.Connection, 
 	case c.URL == "" && c.Account == "":
 		return c, procedure.Invalidf("connection.empty", "接收地址和答复用的账号至少要有一个。")
 	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):
-		return c, procedure.Invalidf("connection.account", "本区的「对接系统」里没有这个账号，或者它已经停用、不能办理待办。")
+		return c, procedure.Invalidf("connection.account", "本区「系统对接 › 接入」里没有这个账号，或者它已经停用、不能办理待办。")
 	case strings.ContainsFunc(c.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return c, procedure.Invalidf("connection.token", "令牌只能有英文字母、数字和半角符号，中间不能有空格。")
 	case c.URL == "":

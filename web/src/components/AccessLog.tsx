@@ -8,11 +8,7 @@ export function AccessLog({ of }: { of: Reading[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="readings-title">
       <h2 id="readings-title">谁看过名单</h2>
-      {of.length === 0 ? (
-        <p className="muted">还没有人看过。谁查看、打印名单，记在这里；同一个人一天内的查看记一次，打印每次都记。</p>
-      ) : (
-        <Lines of={of.slice(0, shown)} />
-      )}
+      {of.length === 0 ? <p className="muted">还没有人看过。</p> : <Lines of={of.slice(0, shown)} />}
       {of.length > shown && (
         <details>
           <summary>更早的 {of.length - shown} 次</summary>

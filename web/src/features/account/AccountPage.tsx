@@ -1,4 +1,5 @@
 import { App } from "antd";
+import { PageHead } from "../../components/PageHead";
 import { FactorSection } from "./FactorSection";
 import { OwnSystems } from "./OwnSystems";
 import { PasswordForm } from "./PasswordForm";
@@ -10,7 +11,7 @@ export function Component() {
   const { message } = App.useApp();
   return (
     <div className="page account">
-      <h1>我的账号</h1>
+      <PageHead title="我的账号" help="修改密码，设置动态口令，查看在哪里登录过。" />
       <SessionSection />
       <FactorSection />
       <section className="panel panel-pad stack" aria-labelledby="password-title">

@@ -34,7 +34,7 @@ const sections: Section[] = [
   { key: "staff", title: "批量导入", help: "先预演，您确认以前什么都不保存。", Body: StaffSection },
   { key: "posts", title: "岗位设置", help: "按本区的叫法设岗位，再选它承担哪些职责。", Body: PostTypeSection },
   { key: "units", title: "单位", help: "上级能看到下级的办件。点名称改名、划转、合并。", Body: UnitSection },
-  { key: "rules", title: "规则包", help: "核对本地的期限和限额；修改只影响以后发起的办件。", Body: RuleSection },
+  { key: "rules", title: "规则包", help: "按本地文件修改期限和限额，另一位同事复核以后生效。", Body: RuleSection },
   {
     key: "calendars",
     title: "工作日历",
@@ -47,7 +47,13 @@ const sections: Section[] = [
     help: "下载，用 Word 或 WPS 改好，再上传；已有的文书不变。",
     Body: DocumentTemplates,
   },
-  { key: "channels", title: "通知", tab: "渠道", help: "哪种通知发到哪个渠道。", Body: ChannelSection },
+  {
+    key: "channels",
+    title: "通知",
+    tab: "渠道",
+    help: "站内消息都发；此外每种消息走哪些渠道，在这里为全区设定。",
+    Body: ChannelSection,
+  },
   {
     key: "templates",
     title: "通知",

@@ -1,7 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Checkbox, Select } from "antd";
 import { useState } from "react";
-import { Link } from "react-router";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { components } from "../../api/schema";
@@ -50,10 +49,6 @@ function PlanEditor({ plan }: { plan: Plan }) {
   const unready = plan.available.filter((c) => !c.ready && c.channel !== "webhook").map((c) => c.title);
   return (
     <div className="admin-pad stack">
-      <p>
-        站内消息都发。此外每种消息走哪些渠道，在这里为全区设定；自己在「通知设置」里另选了的人，照他自己的。谁还收不到，见
-        <Link to="/admin/setup">开始使用</Link>。
-      </p>
       {unready.length > 0 && (
         <Alert type="info" showIcon title={`还没有配置：${unready.join("、")}。可以先选好，运维人员配置以后才会发。`} />
       )}

@@ -62,9 +62,6 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           <h2>
             {name}的规则：{rules.version > 0 ? `第 ${rules.version} 版` : "还没有修改过"}
           </h2>
-          <p className="muted">
-            法律没有定死的数值，可以按本地文件修改，另一位同事复核以后生效。在办的办件仍按发起时的规则办完。
-          </p>
         </div>
         <div className="row">
           <Button

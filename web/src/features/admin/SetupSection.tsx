@@ -125,8 +125,7 @@ function Posts({ setup, onAppoint }: { setup: Setup; onAppoint: (v: Vacancy) => 
         <>
           <h2>空缺的岗位</h2>
           <p className="muted">
-            办件轮到空缺的岗位就会停下；用不到的事项可以先不管。人多的用<Link to="/admin/staff">批量导入</Link>
-            ，各岗位做什么见<Link to="/admin/posts">岗位设置</Link>。
+            办件轮到空缺的岗位就会停下。人多的用<Link to="/admin/staff">批量导入</Link>。
           </p>
           <Needs needs={vacant} onAppoint={onAppoint} />
         </>

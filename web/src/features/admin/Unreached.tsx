@@ -30,7 +30,7 @@ export function Unreached({ people }: { people: People }) {
       })}
       <p className="muted">
         点姓名填联系方式；人多的，在人员表里填好，再<Link to="/admin/staff">批量导入</Link>
-        一次。本人自己改过渠道的，请他在「通知设置」里改回来。
+        一次。
       </p>
     </>
   );

@@ -4,6 +4,7 @@ import { Link, useParams } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Batch } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
 import { useBatch, useBatchAction } from "./api";
@@ -18,14 +19,14 @@ export function Component() {
   const query = useBatch(id);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted ops-crumb">
+      <PageHead
+        trail={
+          <>
             <Link to="/ops">运行监控</Link> / <Link to="/ops/batches">批量处置</Link>
-          </p>
-          <h1>{query.data ? `批量${query.data.label}` : "批量处置"}</h1>
-        </div>
-      </div>
+          </>
+        }
+        title={query.data ? `批量${query.data.label}` : "批量处置"}
+      />
       <Loaded query={query} rows={8}>
         {(batch) => (
           <>

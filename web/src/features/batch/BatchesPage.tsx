@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import type { Batch } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
+import { PageHead } from "../../components/PageHead";
 import { moment } from "../../lib/dates";
 import { useOperates } from "../ops/api";
 import { useBatches } from "./api";
@@ -21,15 +22,16 @@ export function Component() {
   );
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted ops-crumb">
+      <PageHead
+        trail={
+          <>
             <Link to="/ops">运行监控</Link> / 批量处置
-          </p>
-          <h1>批量处置</h1>
-        </div>
+          </>
+        }
+        title="批量处置"
+      >
         {operates && start}
-      </div>
+      </PageHead>
       <div className="panel">
         <Loaded query={pages} rows={6}>
           {(rows) =>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Link, useNavigate } from "react-router";
 import type { BatchOrder, Remedy } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { ReasonForm } from "../../components/ReasonForm";
 import { useFilters } from "../../components/useFilters";
 import { ActionFields } from "../act/ActionFields";
@@ -23,14 +24,14 @@ export function Component() {
   const kind = kindOf(source);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted ops-crumb">
+      <PageHead
+        trail={
+          <>
             <Link to="/ops">运行监控</Link> / <Link to="/ops/batches">批量处置</Link>
-          </p>
-          <h1>新建一批</h1>
-        </div>
-      </div>
+          </>
+        }
+        title="新建一批"
+      />
       {operates ? (
         <>
           <section className="panel panel-pad stack" aria-labelledby="batch-source">

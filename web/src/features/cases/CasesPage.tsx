@@ -60,7 +60,7 @@ export function Component() {
   return (
     <ListPage
       title="办件"
-      hint="您的岗位可以查看的全部办件，最近到期的排在最前面。选一个事项，可以看到各到哪一步。"
+      hint="选一个事项，可以看到各件到了哪一步。"
       actions={
         <>
           {/* A batch does not choose by stage: it would take more than the list shows. */}

@@ -2,6 +2,7 @@ import { Segmented } from "antd";
 import type { DueBoard } from "../../api/types";
 import { ExportButton } from "../../components/ExportButton";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
@@ -23,13 +24,9 @@ export function Component() {
   const holder = search.get("holder") ?? undefined;
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>期限看板</h1>
-          <p className="muted">在办待办按到期日排列，一件待办只在一格里。</p>
-        </div>
+      <PageHead title="期限看板" help="各单位的待办哪天到期。点数字看是哪几件。">
         <ExportButton name="期限看板" request={() => requestWorkbook(filter)} />
-      </div>
+      </PageHead>
       <search className="filters" aria-label="筛选期限">
         <Segmented
           aria-label="看多少天"
@@ -82,7 +79,7 @@ function Board({ of: b, open, clear }: BoardProps) {
         <div className="panel">
           <EmptyState
             title="没有在办的待办"
-            hint="这里列出您所在单位及下级单位手上的待办，各在哪天到期。换一个单位，或看看办件列表。"
+            hint="可以换一个单位。"
             action={
               <button type="button" className="link-button" onClick={clear}>
                 看全部单位
@@ -93,9 +90,6 @@ function Board({ of: b, open, clear }: BoardProps) {
       ) : (
         <Grid board={b} open={open} />
       )}
-      <p className="muted">
-        「休」是不上班的日子（周末、放假），调休上班的不算。数字下的「黄」「红」是其中得了黄牌、红牌的件数。只列需要有人办的待办，不列公示、投票等等待。窄屏上没有到期的日子不显示。
-      </p>
     </>
   );
 }

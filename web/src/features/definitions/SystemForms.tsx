@@ -16,7 +16,7 @@ function ConnectionInput({ value, onChange, use }: Editing<string> & { use: "sen
   return (
     <FormRow
       lead={use === "sends" ? "发给" : "等"}
-      hint={options.length === 0 && `还没有${lacking}的外部系统。请先在「管理」的「外部系统」里登记。`}
+      hint={options.length === 0 && `还没有${lacking}的外部系统。请先在「管理 › 系统对接 › 发出」里登记。`}
     >
       <SelectField label="外部系统" value={value} options={options} onChange={onChange} />
     </FormRow>

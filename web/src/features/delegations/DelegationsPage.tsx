@@ -7,6 +7,7 @@ import { keys } from "../../api/keys";
 import type { Delegation } from "../../api/types";
 import { useToday } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { moment, shortDay } from "../../lib/dates";
 import { useProcedures } from "../launch/api";
 import { DelegationForm } from "./DelegationForm";
@@ -21,15 +22,11 @@ export function Component() {
   });
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>委托授权</h1>
-          <p className="muted">外出期间请他人代办。双方都能看到待办，记录写明「谁 代 谁」，责任不转移。</p>
-        </div>
+      <PageHead title="委托授权" help="外出期间请他人代办，责任不转移。">
         <Button type="primary" onClick={() => setAdding(true)}>
           新建委托
         </Button>
-      </div>
+      </PageHead>
       <Loaded query={query}>
         {(d) => (
           <>

@@ -76,11 +76,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         />
       )}
       <h2>用示例数据预览</h2>
-      {(check.data || now?.name) && (
-        <p className="muted">
-          从浏览器打印，页眉、页脚里的图片须勾选“背景图形”才印出来。浮动的图片和文本框可能错位，请下载 Word 文件打印。
-        </p>
-      )}
+      {(check.data || now?.name) && <p className="muted">有图片和文本框的，请下载 Word 文件打印。</p>}
       {check.data ? (
         <DocumentView html={check.data.html} small />
       ) : (

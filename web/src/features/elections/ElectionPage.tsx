@@ -2,6 +2,7 @@ import { Alert, Button } from "antd";
 import { Link, useParams } from "react-router";
 import type { Contest, ElectionBallot, ElectionBoard } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { StateTag } from "../../components/Tags";
 import { useCase } from "../../components/useCase";
 import { isOpen } from "../../lib/answers";
@@ -40,29 +41,30 @@ function BoardView({ board }: { board: ElectionBoard }) {
   const findings = board.findings.filter((f) => f.level !== "ok");
   return (
     <>
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted num">
+      <PageHead
+        trail={
+          <>
             <Link to="/elections">换届选举</Link> /{" "}
             <Link to={`/cases/${encodeURIComponent(c.number)}`}>办件 {c.number}</Link>
-          </p>
-          <h1>{c.title}</h1>
-          <p className="row case-meta">
+          </>
+        }
+        title={c.title}
+        help={
+          <span className="row case-meta">
             <StateTag state={c.state} name={c.state_name} />
             <span>
               <VotingDay of={board} />
             </span>
-          </p>
-        </div>
-        <div className="row">
-          {board.roll && (
-            <Link to={`/elections/${encodeURIComponent(c.number)}/roll`}>
-              <Button>选民名单</Button>
-            </Link>
-          )}
-          <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
-        </div>
-      </div>
+          </span>
+        }
+      >
+        {board.roll && (
+          <Link to={`/elections/${encodeURIComponent(c.number)}/roll`}>
+            <Button>选民名单</Button>
+          </Link>
+        )}
+        <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
+      </PageHead>
       <Rulings board={board} />
       {findings.length > 0 && (
         <Alert

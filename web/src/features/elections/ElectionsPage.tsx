@@ -24,7 +24,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="每个社区的五个阶段和最后一天。投票没有成立的、有过期的排在前面，再按选举日。社区党组织的换届在「办件」里。"
+      hint="各社区的居委会换届到了哪一步，有问题的在前。"
       actions={
         <div className="row">
           <Link to="/elections/terms">
@@ -40,7 +40,7 @@ export function Component() {
       }
       pages={useElections(filter)}
       emptyTitle="没有正在办的换届选举"
-      empty="这里只列正在办的，已经办结的在「办件」里。街道在「发起」中选择「换届工作」，其他日期由选举日倒排。"
+      empty="街道在「发起事项」里选「换届工作」。已经办结的在「全部办件」里。"
       widen="可以选上一级的单位。"
       filters={
         <UnitSelect

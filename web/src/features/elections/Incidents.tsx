@@ -3,6 +3,7 @@ import { Link, useNavigate } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail, ElectionBoard } from "../../api/types";
 import { ActionButton } from "../../components/ActionButton";
+import { HandbookLink } from "../../components/HandbookLink";
 import { useAct } from "../../components/useAct";
 import { useCase } from "../../components/useCase";
 import { openTaskOf } from "../../lib/tasks";
@@ -42,7 +43,8 @@ export function Incidents({ board }: { board: ElectionBoard }) {
         ))}
       </div>
       <p className="muted">
-        每项决定都须写明理由，随即公告。没有查到这些情形的规定：由谁决定、作废票箱的选民是否算参加投票、几日内重新投票，都是本平台设定的，本区可以在规则包里改。
+        每项决定都须写明理由，随即公告。由谁决定、几日内重新投票是本平台设定的，见
+        <HandbookLink page="election-rulings" />。
       </p>
     </section>
   );

@@ -2,6 +2,7 @@ import { Alert } from "antd";
 import { useEffect } from "react";
 import { Link } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
@@ -25,17 +26,11 @@ export function Component() {
   }, [hasNextPage, isFetching, isError, tooMany, fetchNextPage]);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted">
-            <Link to="/elections">换届选举</Link>
-          </p>
-          <h1>批量打印</h1>
-          <p className="muted">
-            一次打印各社区的同一种票证，每个社区另起一页。已经办结的和党组织的，在「换届工作」的办件里打印。
-          </p>
-        </div>
-      </div>
+      <PageHead
+        trail={<Link to="/elections">换届选举</Link>}
+        title="批量打印"
+        help="一次打印各社区的同一种票证，每个社区另起一页。"
+      />
       <search className="filters" aria-label="筛选社区">
         <UnitSelect
           label="街道或社区"

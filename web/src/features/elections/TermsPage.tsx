@@ -8,6 +8,7 @@ import { keys } from "../../api/keys";
 import type { TermList } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useTerms } from "./api";
 import { sourceOf } from "./terms";
 import "./elections.css";
@@ -17,15 +18,15 @@ export function Component() {
   const query = useTerms({});
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted">
+      <PageHead
+        trail={
+          <>
             <Link to="/elections">换届选举</Link> / 各社区任期
-          </p>
-          <h1>各社区任期</h1>
-          <p className="muted">在本平台选举过的，届满日期由系统推算。其余的请填写，届满以前系统会提醒街道。</p>
-        </div>
-      </div>
+          </>
+        }
+        title="各社区任期"
+        help="填上届满日期，届满以前系统会提醒街道。"
+      />
       <Loaded query={query} rows={8}>
         {(list) =>
           list.items.length === 0 ? (

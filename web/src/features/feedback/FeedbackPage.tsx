@@ -2,6 +2,7 @@ import { App, Button, Tabs } from "antd";
 import { useState } from "react";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { useWaitingFeedback } from "../../components/useWaitingFeedback";
 import { type Feedback, type Tab, useFeedback } from "./api";
@@ -32,15 +33,11 @@ export function Component() {
   };
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>投诉建议</h1>
-          <p className="muted">系统不好用、事情办得不对，或者有改进的想法，都可以写在这里。答复以后会通知您。</p>
-        </div>
+      <PageHead title="投诉建议" help="系统不好用、事情办得不对，都可以写在这里。">
         <Button type="primary" onClick={() => setWriting(true)}>
           写投诉或建议
         </Button>
-      </div>
+      </PageHead>
       <div className="panel feedback">
         {answers && (
           <Tabs

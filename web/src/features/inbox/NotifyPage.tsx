@@ -5,6 +5,7 @@ import { errorMessage } from "../../api/errors";
 import type { NotifyChoice } from "../../api/types";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useNotifyChoice, useSaveChoice, useTryRobot } from "./api";
 import { type ChoiceForm, formOf, inputOf, missingInChoice, withChannel, withFollow } from "./choice";
 import { DistrictWays } from "./DistrictWays";
@@ -15,7 +16,7 @@ export function Component() {
   const query = useNotifyChoice();
   return (
     <div className="page">
-      <h1>通知设置</h1>
+      <PageHead title="通知设置" />
       <div className="panel panel-pad">
         <Loaded query={query}>{(choice) => <ChoiceEditor choice={choice} />}</Loaded>
       </div>

@@ -4,6 +4,7 @@ import { useEffect, useState } from "react";
 import { Link, useNavigate, useParams } from "react-router";
 import { errorMessage } from "../../api/errors";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { newKey } from "../../lib/ids";
 import { type Editing, type Indicator, type System, useEditing, useSaveSheet } from "./api";
@@ -32,12 +33,10 @@ export function Component() {
   const editing = useEditing(district);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>修改指标</h1>
-          <p className="muted">{editing.data?.name}的各街道、社区共用这一份。保存以后立即生效，并记入管理记录。</p>
-        </div>
-      </div>
+      <PageHead
+        title="修改指标"
+        help={<>{editing.data?.name}的各街道、社区共用这一份。保存以后立即生效，并记入管理记录。</>}
+      />
       <Loaded query={editing} rows={8}>
         {(of) => <Editor key={district} district={district} of={of} />}
       </Loaded>

@@ -1,14 +1,16 @@
 import { Button, Select } from "antd";
 import { Link } from "react-router";
-import { useToday } from "../../app/now";
+import { HandbookLink } from "../../components/HandbookLink";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { useUnits } from "../../components/useUnits";
 import { unitTitle } from "../../lib/units";
 import { compact } from "../../lib/filters";
 import { tags } from "../../lib/names";
+import { PeriodSelect } from "../reports/PeriodSelect";
 import { type Scored, type Scores, useScores } from "./api";
-import { fraction, noDataReason, periods, points, summary, target, targetAsSet } from "./format";
+import { fraction, noDataReason, points, summary, target, targetAsSet } from "./format";
 import { SourceDrawer } from "./SourceDrawer";
 import "./indicators.css";
 
@@ -20,17 +22,20 @@ export function Component() {
   const open = scores.data?.systems.flatMap((s) => s.indicators).find((i) => i.title === given("indicator"));
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>指标</h1>
-          <p className="muted">从办件和台账里算出，不用填报。一次看一个单位，不排名，不含个人。</p>
-        </div>
+      <PageHead
+        title="指标"
+        help={
+          <>
+            从办件和台账里算出，不用填报。<HandbookLink page="overview#指标">怎么算的</HandbookLink>
+          </>
+        }
+      >
         {scores.data?.may_change && (
           <Link to={`/indicators/${encodeURIComponent(scores.data.district)}/edit`}>
             <Button>修改指标</Button>
           </Link>
         )}
-      </div>
+      </PageHead>
       <Loaded query={scores} rows={8}>
         {(of) => (
           <>
@@ -40,14 +45,12 @@ export function Component() {
             </p>
             {of.default && (
               <p className="muted">
-                <span className="tag tag-grey">{tags.D}</span>{" "}
-                下面的指标、分值和目标是平台的默认值，不是考核规定；本区的系统管理员可以修改。
+                <span className="tag tag-grey">{tags.D}</span> 指标、分值和目标是默认值，不是考核规定。
               </p>
             )}
             {of.systems.map((system) => (
               <SystemScores key={system.title} of={system} onOpen={(indicator) => set({ indicator })} />
             ))}
-            <Notes />
             {open && <SourceDrawer scores={of} of={open} onClose={() => set({ indicator: undefined })} />}
           </>
         )}
@@ -57,10 +60,6 @@ export function Component() {
 }
 
 function Filters({ of, set }: { of: Scores; set: ReturnType<typeof useFilters>[1] }) {
-  const groups = periods(useToday());
-  const period = `${of.from}/${of.to}`;
-  const known = groups.some((g) => g.options.some((o) => o.value === period));
-  const other = { label: "其他", options: [{ value: period, label: `${of.from} 至 ${of.to}` }] };
   // In the order of the tree, never in that of their scores.
   const units = (useUnits().data ?? [])
     .filter((u) => ["district", "street", "community"].includes(u.level) || u.code === of.unit)
@@ -79,16 +78,7 @@ function Filters({ of, set }: { of: Scores; set: ReturnType<typeof useFilters>[1
         onChange={(unit) => set({ unit })}
         style={{ width: 240 }}
       />
-      <Select
-        aria-label="期间"
-        value={period}
-        options={known ? groups : [...groups, other]}
-        onChange={(v) => {
-          const [from, to] = v.split("/");
-          set({ from, to });
-        }}
-        style={{ width: 200 }}
-      />
+      <PeriodSelect from={of.from} to={of.to} onChange={set} />
       {of.communities > 1 && <span className="muted">含 {of.communities} 个社区</span>}
     </search>
   );
@@ -161,27 +151,5 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
         )}
       </td>
     </tr>
-  );
-}
-
-function Notes() {
-  return (
-    <section className="panel panel-pad indicator-notes" aria-labelledby="indicator-notes">
-      <h2 id="indicator-notes">怎么算的</h2>
-      <ul>
-        <li>
-          得分 = 分值 × 实际 ÷ 目标，达到目标得满分，超过不加分；保留一位小数，其余舍去。点「实际」里的数字看来源。
-        </li>
-        <li>件数的目标按期间的月数折算，不足一件算一件；写着「每个社区」的，再乘以在用的社区数。</li>
-        <li>
-          办结件数和答复的比例，计本单位及下级发起或办理过的办件；同一环节办了几轮的，只计期内的最后一轮。超期还没有办到这一环节的，计入分母。
-        </li>
-        <li>
-          按期办理率计本单位及下级有期限的待办：期内办完的，超期后才转出或者撤销的，加上期末以前到期、至今还没有办的。
-        </li>
-        <li>件数、条数一件也没有的，得 0 分；比例没有分母的，才算没有数据。</li>
-        <li>台账按期末的情况计，期间还没有结束的按现在的情况计。修改指标以后，以前的期间也按新的指标算。</li>
-      </ul>
-    </section>
   );
 }

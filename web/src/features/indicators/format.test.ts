@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { periods, points, summary } from "./format";
+import { points, summary } from "./format";
 
 test("points are written from their tenths", () => {
   expect([0, 7, 45, 100].map(points)).toEqual(["0", "0.7", "4.5", "10"]);
@@ -13,12 +13,4 @@ test("what has no data is said to be neither gained nor lost", () => {
   expect(summary("槐荫社区", { tenths: 905, of: 100, weight: 100, without: 0 })).toBe(
     "槐荫社区得 90.5 分，满分 100 分。",
   );
-});
-
-test("periods are whole months", () => {
-  expect(periods("2027-02-10").map((g) => g.options[1]?.value)).toEqual([
-    "2026-01/2026-12",
-    "2026-10/2026-12",
-    "2027-01/2027-01",
-  ]);
 });

@@ -1,5 +1,3 @@
-import type { Day } from "../../lib/dates";
-import { quarters, recentMonths } from "../reports/figures";
 import type { Scored, Sum, Way } from "./api";
 
 /** 45 tenths are 4.5; whole points have no decimal. */
@@ -46,14 +44,4 @@ export function summary(name: string, sum: Sum): string {
   }
   const without = `另有 ${sum.without} 项（${sum.weight - sum.of} 分）没有数据，不计分，也不算零分。`;
   return `${name}得 ${points(sum.tenths)} 分，有数据的指标满分 ${sum.of} 分。${without}`;
-}
-
-/** The periods on offer, each as its first and last month: 2026-01/2026-12. */
-export function periods(today: Day) {
-  const year = Number(today.slice(0, 4));
-  const years = [year, year - 1].map((y) => ({ from: `${y}-01`, to: `${y}-12`, title: `${y} 年` }));
-  return Object.entries({ 年: years, 季度: quarters(today), 月: recentMonths(today) }).map(([label, list]) => ({
-    label,
-    options: list.map((p) => ({ value: `${p.from.slice(0, 7)}/${p.to.slice(0, 7)}`, label: p.title })),
-  }));
 }

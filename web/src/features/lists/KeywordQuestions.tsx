@@ -39,9 +39,7 @@ export function KeywordQuestions({ items, words, onChange }: Props) {
   return (
     <section className="stack" aria-labelledby="keywords-title">
       <h3 id="keywords-title">有 {items.length} 项没有填检索词</h3>
-      <p className="muted">
-        已按名称取了词。部门还会怎么说，请补上，用「、」隔开，如「拆违、拆除违建」。申请里写到负面事项的检索词就会被拦下，不要填太宽泛的词。
-      </p>
+      <p className="muted">补上部门常用的说法，用「、」隔开。写到负面事项检索词的申请会被拦下。</p>
       {negative.map(ask)}
       {others.length > 0 && (
         <details open={negative.length === 0}>

@@ -104,7 +104,7 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           type="info"
           showIcon
           title="这只是起点，不是本区的文件"
-          description="职责和协助事项按《城市居民委员会组织法》整理；负面事项国家没有统一的目录，是各地常见的做法。请按本区的情况增删修改，补上牵头部门和文号。公布以前什么都不会保存，公布以后还可以再改。"
+          description="负面事项是各地常见的做法，国家没有统一的目录。请按本区的情况修改，补上牵头部门和文号。"
         />
       ) : (
         <p className="muted">公布以前什么都不会保存。经准入列入的事项随办件进出，不在这里修改。</p>

@@ -21,7 +21,7 @@ export function ListImport({ district, first }: { district: string; first: boole
   return (
     <FileImport
       title={first ? "导入本区的第一份清单" : "导入新版清单"}
-      hint={`${first ? "下载表格，填好后选择文件。" : "下载现行清单的表格，改好后选择文件。"}先显示与现行清单的全部差别，您确认之前什么都不会保存。`}
+      hint={`${first ? "下载表格，填好后选择文件。" : "下载现行清单的表格，改好后选择文件。"}您确认以前什么都不保存。`}
       label="清单文件"
       tables={
         <a href={tableUrl(district)}>

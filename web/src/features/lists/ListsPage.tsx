@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { ListVersion } from "../../api/types";
 import { useMe } from "../../app/session";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { useUnits } from "../../components/useUnits";
 import { dayOf, shortDay } from "../../lib/dates";
@@ -19,12 +20,7 @@ export function Component() {
   const versions = useVersions();
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>清单</h1>
-          <p className="muted">职责、协助、负面三张清单。清单以外的工作须先申请准入，负面清单的工作不得交给社区。</p>
-        </div>
-      </div>
+      <PageHead title="清单" help="清单以外的工作须先申请准入，负面清单的工作不得交给社区。" />
       <Loaded query={versions} rows={8}>
         {(all) => <Lists versions={all} />}
       </Loaded>

@@ -22,7 +22,7 @@ export function Component() {
   return (
     <ListPage
       title="公告"
-      hint="清单的公布和办件的公告、公示，最近公布的在最前面。所有岗位都可以查看。"
+      hint="清单和办件的公告、公示，所有岗位都看得到。"
       pages={pages}
       empty="清单公布、变更或办件发布公告后，会列在这里。"
       widen="文字写标题或正文中的几个字即可。"

@@ -3,6 +3,7 @@ import { Button } from "antd";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { moment } from "../../lib/dates";
 import { compact } from "../../lib/filters";
@@ -24,18 +25,18 @@ export function Component() {
   const o = overview.data;
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>总览{o?.name && `：${o.name}`}</h1>
-          {o && (
-            <p className="muted">
-              {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" />{" "}
-              件。点数字看是哪几件，列表可以导出。
-            </p>
-          )}
-        </div>
+      <PageHead
+        title={<>总览{o?.name && `：${o.name}`}</>}
+        help={
+          o && (
+            <>
+              {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" /> 件。点数字看是哪几件。
+            </>
+          )
+        }
+      >
         {area && <Button onClick={() => set({ area: undefined })}>看全部</Button>}
-      </div>
+      </PageHead>
       <Loaded query={overview} rows={8}>
         {(of) => (
           <>

@@ -8,7 +8,7 @@ export function LetterRuns({ runs }: { runs: LetterRun[] }) {
     <section className="panel panel-pad stack" aria-labelledby="letters-title">
       <h2 id="letters-title">投票口令信的打印记录</h2>
       {runs.length === 0 ? (
-        <p className="muted">还没有打印过。每次打开口令信的打印页，谁、什么时候、哪栋楼、多少封，记在这里。</p>
+        <p className="muted">还没有打印过。</p>
       ) : (
         <ul className="versions">
           {runs.map((r) => (

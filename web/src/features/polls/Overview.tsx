@@ -90,7 +90,7 @@ function Turnout({ board }: { board: Board }) {
   const area = measures.some((m) => m.measure === "area");
   return (
     <>
-      <p className="muted">不足 10 个表决人的楼合并显示；不足 10 票的楼只显示参与，不显示意见，以免推知个人的选择。</p>
+      <p className="muted">不足 10 个表决人的楼合并显示，不足 10 票的不显示意见。</p>
       <Suspense fallback={<Skeleton active title={false} paragraph={{ rows: 4 }} />}>
         <TurnoutChart cells={cells} open={Boolean(totals)} />
       </Suspense>

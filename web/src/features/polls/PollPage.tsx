@@ -2,6 +2,7 @@ import { Button, Tabs } from "antd";
 import { Link, useParams } from "react-router";
 import type { Board } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { pollStates } from "../../lib/votes";
@@ -40,21 +41,24 @@ function BoardView({ board }: { board: Board }) {
   const casePath = `/cases/${encodeURIComponent(poll.number)}`;
   return (
     <>
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted num">
+      <PageHead
+        trail={
+          <>
             <Link to={casePath}>办件 {poll.number}</Link> / 表决板
-          </p>
-          <h1>{poll.title}</h1>
-          <p className="row case-meta">
+          </>
+        }
+        title={poll.title}
+        help={
+          <span className="row case-meta">
             <span className={`tag tag-${tone}`}>{state}</span>
             <span className="muted">
               {poll.estate} · {poll.rule.title}
             </span>
-          </p>
-        </div>
+          </span>
+        }
+      >
         <Printing board={board} />
-      </div>
+      </PageHead>
       <Gaps board={board} />
       <AreaAdvice board={board} />
       <PollSteps board={board} />

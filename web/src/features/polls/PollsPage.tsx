@@ -27,7 +27,7 @@ export function Component() {
   return (
     <ListPage
       title="表决"
-      hint="您的岗位可以查看的全部表决，最近发起的在最前面。"
+      hint="每次表决投了多少、什么时候截止、结果怎样。"
       actions={<ExportButton name="表决" request={() => requestWorkbook(filter)} />}
       pages={pages}
       empty="社区或业委会发起「改造事项表决」后，您的岗位可以查看的表决会列在这里。"

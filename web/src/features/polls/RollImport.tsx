@@ -16,7 +16,7 @@ export function RollImport({ board: { poll }, first }: Props) {
   return (
     <FileImport
       title={first ? "导入清册" : "更正清册（导入新的一版）"}
-      hint="先核对，后导入：选择文件后只显示核对报告，您确认之前什么都不会保存。可以用模板，也可以直接用物业或者登记处的表，拿不准的会问您。"
+      hint="可以直接用物业或者登记处的表。您确认以前什么都不保存。"
       label="清册文件"
       tables={
         <>

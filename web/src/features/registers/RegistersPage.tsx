@@ -3,6 +3,7 @@ import { Button, Select, Tabs } from "antd";
 import { useCallback, useState } from "react";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
+import { PageHead } from "../../components/PageHead";
 import { SearchField } from "../../components/SearchField";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
@@ -26,11 +27,7 @@ export function Component() {
   const [importing, setImporting] = useState(false);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>台账</h1>
-          <p className="muted">由办件自动记入，原有的表格可以导入；只列出您能看的记录。</p>
-        </div>
+      <PageHead title="台账" help="由办件自动记入，原有的表格可以导入。">
         {targets.length > 0 && (
           <Button onClick={() => setImporting(!importing)}>{importing ? "收起导入" : "导入台账"}</Button>
         )}
@@ -43,7 +40,7 @@ export function Component() {
             style={{ width: 160 }}
           />
         )}
-      </div>
+      </PageHead>
       {importing && <RegisterImport targets={targets} shown={search.get("register") ?? list.data?.items[0]?.title} />}
       <Loaded query={list} rows={8}>
         {({ district, items }) => {
@@ -64,10 +61,7 @@ export function Component() {
             />
           ) : (
             <div className="panel">
-              <EmptyState
-                title="还没有您能看的台账"
-                hint="结对共建、三个清单对接这类办件办到记入台账的一步，驻区单位、资源、项目就会出现在这里。"
-              />
+              <EmptyState title="还没有您能看的台账" hint="办件办到记入台账的一步，记录就会出现在这里。" />
             </div>
           );
         }}

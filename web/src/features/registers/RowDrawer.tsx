@@ -65,9 +65,7 @@ function Entries({ of: r }: { of: RegisterRow }) {
           </li>
         ))}
       </ol>
-      <p className="muted">
-        台账不能直接修改。按名称或证件号码合并的台账，下一次办件时填同一个，这一条就会更新；也可以再导入一次。
-      </p>
+      <p className="muted">台账不能直接修改，由下一次办件或者导入更新。</p>
     </section>
   );
 }

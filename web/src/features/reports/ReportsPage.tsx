@@ -4,15 +4,17 @@ import dayjs from "dayjs";
 import type { Performance } from "../../api/types";
 import { useToday } from "../../app/now";
 import { Columns } from "../../components/Columns";
+import { HandbookLink } from "../../components/HandbookLink";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
-import { longDay } from "../../lib/dates";
 import { compact } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
 import { type ReportFilter, usePerformance, workbookLink } from "./api";
 import { Folded } from "./Folded";
-import { isPeriod, quarters, recentMonths, summary } from "./figures";
+import { isPeriod, quarters, summary } from "./figures";
+import { PeriodSelect } from "./PeriodSelect";
 import { StageMap } from "./StageMap";
 import { MonthTable, StageTable, UnitTable, WaitTable } from "./Tables";
 import "./reports.css";
@@ -32,18 +34,19 @@ export function Component() {
   const report = usePerformance(filter);
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>效能报表</h1>
-          <p className="muted">
-            {longDay(filter.from)}至{longDay(filter.to)}，各环节、各单位用了多少个工作日。不排名，不含个人。
-          </p>
-        </div>
+      <PageHead
+        title="效能报表"
+        help={
+          <>
+            各环节、各单位用了多少个工作日。<HandbookLink page="overview">怎么算的</HandbookLink>
+          </>
+        }
+      >
         <Button icon={<DownloadOutlined aria-hidden />} href={workbookLink(filter)} download>
           导出 Excel
         </Button>
-      </div>
-      <Filters filter={filter} today={today} set={set} />
+      </PageHead>
+      <Filters filter={filter} set={set} />
       <Loaded query={report} rows={8}>
         {(r) => <Report of={r} set={set} />}
       </Loaded>
@@ -53,35 +56,14 @@ export function Component() {
 
 interface FiltersProps {
   filter: ReportFilter;
-  today: string;
   set: (changes: Record<string, string | undefined>) => void;
 }
 
-function Filters({ filter, today, set }: FiltersProps) {
+function Filters({ filter, set }: FiltersProps) {
   const kinds = useProcedures();
-  const groups = [
-    { label: "季度", options: quarters(today) },
-    { label: "月", options: recentMonths(today) },
-  ];
-  const value = `${filter.from}/${filter.to}`;
-  const options = groups.map((g) => ({
-    label: g.label,
-    options: g.options.map((p) => ({ value: `${p.from}/${p.to}`, label: p.title })),
-  }));
-  const known = options.some((g) => g.options.some((o) => o.value === value));
-  const other = { label: "其他", options: [{ value, label: `${filter.from} 至 ${filter.to}` }] };
   return (
     <search className="filters" aria-label="筛选报表">
-      <Select
-        aria-label="期间"
-        value={value}
-        onChange={(v) => {
-          const [from, to] = v.split("/");
-          set({ from, to });
-        }}
-        style={{ width: 200 }}
-        options={known ? options : [...options, other]}
-      />
+      <PeriodSelect from={filter.from} to={filter.to} onChange={set} />
       <Select
         aria-label="事项"
         value={filter.kind ?? ""}
@@ -112,10 +94,7 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
       </p>
       {r.kinds.length === 0 && (
         <div className="panel">
-          <EmptyState
-            title="这段时间没有办结的待办"
-            hint="这里列出期内办结的待办用了多少个工作日，按环节和单位。换一个期间、事项或单位。"
-          />
+          <EmptyState title="这段时间没有办结的待办" hint="换一个期间、事项或单位。" />
         </div>
       )}
       {r.months.some((m) => m.figures.count > 0) && (
@@ -171,26 +150,6 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
         <h2 id="report-waits">等待外部</h2>
         <WaitTable rows={r.waits} />
       </section>
-      <Notes />
     </>
-  );
-}
-
-/** The workbook says the same. */
-function Notes() {
-  return (
-    <section className="panel panel-pad report-notes" aria-labelledby="report-notes">
-      <h2 id="report-notes">怎么算的</h2>
-      <ul>
-        <li>时长按工作日计：收到当日不计，办结当日计入，收到当日就办结的写「当日」；暂停计时的工作日不计。</li>
-        <li>
-          办理按次计：只计期内办结（含逾期未反馈）的待办，一家办一次算一次，一件办件可以有许多次；转办的计在最后办理的单位；撤销、终止而没有答复的不计。
-        </li>
-        <li>中位数和九成以内是实际发生过的时长：至少 50%、90% 的办理不超过它。次数少时只反映个别几次。</li>
-        <li>超期占比以有期限的为分母，百分数舍去小数。黄牌、红牌按每次得过的最重的一张计。</li>
-        <li>环节图的颜色是中位数占该环节现行期限的比例；合并计时的环节与别的环节合用一个期限，比例只作参考。</li>
-        <li>单位按编制次序排列，不按快慢排名。「此刻超期未办」是打开页面时的在办件，不限期间和事项。</li>
-      </ul>
-    </section>
   );
 }

@@ -1,6 +1,18 @@
 import { describe, expect, it } from "vitest";
 import type { Figures, StageFigures } from "../../api/types";
-import { bySegment, byStreet, cards, heatOf, isPeriod, quarters, recentMonths, share, summary, took } from "./figures";
+import {
+  bySegment,
+  byStreet,
+  cards,
+  heatOf,
+  isPeriod,
+  periods,
+  quarters,
+  recentMonths,
+  share,
+  summary,
+  took,
+} from "./figures";
 
 const figures = (of: Partial<Figures>): Figures => ({
   count: 0,
@@ -129,4 +141,10 @@ it("bySegment keeps the order of the procedure", () => {
     stages: [stage(1, 1, 1, "审定"), stage(1, 1, 1, "受理"), stage(1, 1, 1, "另外")],
   };
   expect(bySegment(kind).map((s) => s.title)).toEqual(["受理", "审定", "另外"]);
+});
+
+it("periods are written in days or in months", () => {
+  const seconds = (length: number) => periods("2027-02-10", length).map((g) => g.options[1]?.value);
+  expect(seconds(7)).toEqual(["2026-01/2026-12", "2026-10/2026-12", "2027-01/2027-01"]);
+  expect(seconds(10)).toEqual(["2026-01-01/2026-12-31", "2026-10-01/2026-12-31", "2027-01-01/2027-01-31"]);
 });

@@ -120,3 +120,13 @@ export function byStreet(rows: UnitFigures[]): { others: UnitFigures[]; streets:
   }
   return { others: rows.filter((u) => !u.above), streets: [...streets] };
 }
+
+/** The periods to choose from, in groups. A value is the first and the last day, each cut to `length` characters: 7 leave the month. */
+export function periods(today: Day, length: number) {
+  const year = Number(today.slice(0, 4));
+  const years = [year, year - 1].map((y) => months(y, 1, 12, () => `${y} 年`));
+  return Object.entries({ 年: years, 季度: quarters(today), 月: recentMonths(today) }).map(([label, list]) => ({
+    label,
+    options: list.map((p) => ({ value: `${p.from.slice(0, length)}/${p.to.slice(0, length)}`, label: p.title })),
+  }));
+}

@@ -11,7 +11,7 @@ export function ElectorateImport({ number, first }: { number: string; first: boo
   return (
     <FileImport
       title={first ? "导入选民名单" : "重新导入整份名单"}
-      hint="先核对，后导入：系统核对年龄、重复登记和别的社区的名单，您确认之前什么都不会保存。可以直接用户籍或者登记的表，拿不准的会问您。"
+      hint="可以直接用户籍或者登记的表。您确认以前什么都不保存。"
       label="选民名单文件"
       tables={(["xlsx", "csv"] as const).map((format) => (
         <a key={format} href={withBase(`/api/v1/elections/roll-template?format=${format}`)}>

@@ -5,6 +5,7 @@ import type { ElectionBoard, Electorate } from "../../../api/types";
 import { AccessLog } from "../../../components/AccessLog";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ObjectionList } from "../../../components/ObjectionList";
+import { PageHead } from "../../../components/PageHead";
 import { Retention } from "../../../components/Retention";
 import { moment, shortDay } from "../../../lib/dates";
 import { grouped } from "../../../lib/votes";
@@ -40,13 +41,15 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
   const change = may.change && !settled;
   return (
     <>
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted num">
+      <PageHead
+        trail={
+          <>
             <Link to={here}>{c.title}</Link> / 选民名单
-          </p>
-          <h1>选民名单</h1>
-          <p className="row case-meta">
+          </>
+        }
+        title="选民名单"
+        help={
+          <span className="row case-meta">
             <span className={`tag tag-${settled ? "accent" : "grey"}`}>
               {settled ? "已确定" : version > 0 ? "可以更正" : "还没有导入"}
             </span>
@@ -55,14 +58,15 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
                 <strong className="num">{grouped(roll.voters)}</strong> 人，选举日 {shortDay(day)}
               </span>
             )}
-          </p>
-        </div>
+          </span>
+        }
+      >
         {version > 0 && may.people && (
           <Link to={`${here}/roll/print`}>
             <Button>打印张贴</Button>
           </Link>
         )}
-      </div>
+      </PageHead>
       {roll.twice.length > 0 && <Twice of={roll.twice} />}
       {change && roll.former && <TakeOver number={number} former={roll.former} />}
       {change && version === 0 && <ElectorateImport number={number} first />}

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { Link, useParams } from "react-router";
 import type { Contract } from "../../../api/types";
 import { Loaded } from "../../../components/Loaded";
+import { PageHead } from "../../../components/PageHead";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
@@ -31,18 +32,20 @@ function View({ of: c }: { of: Contract }) {
   const [doing, setDoing] = useState<EntryTarget>();
   return (
     <>
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted">
+      <PageHead
+        trail={
+          <>
             <Link to="/contracts">政府购买服务合同</Link> / {c.terms.number}
             {c.terms.case && (
               <>
                 ，办件 <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>{c.terms.case}</Link>
               </>
             )}
-          </p>
-          <h1>{c.terms.title}</h1>
-          <p>
+          </>
+        }
+        title={c.terms.title}
+        help={
+          <>
             {c.terms.channel === "grant"
               ? `${c.buyer}资助${providerName(c.terms.provider)}`
               : `${c.buyer}向${providerName(c.terms.provider)}购买`}
@@ -51,17 +54,16 @@ function View({ of: c }: { of: Contract }) {
               ? `${c.places[0]?.name}等 ${c.places.length} 个社区`
               : c.places.map((p) => p.name).join("、")}
             受益
-          </p>
-        </div>
-        <div className="row">
-          <Button icon={<DownloadOutlined aria-hidden />} href={contractLink(c.id, "xlsx")} download>
-            导出 Excel
-          </Button>
-          <Button href={contractLink(c.id, "release")} download={`${c.terms.number}.json`}>
-            开放数据
-          </Button>
-        </div>
-      </div>
+          </>
+        }
+      >
+        <Button icon={<DownloadOutlined aria-hidden />} href={contractLink(c.id, "xlsx")} download>
+          导出 Excel
+        </Button>
+        <Button href={contractLink(c.id, "release")} download={`${c.terms.number}.json`}>
+          开放数据
+        </Button>
+      </PageHead>
       {c.broken && (
         <Alert
           type="error"

@@ -21,7 +21,7 @@ export function Component() {
   return (
     <ListPage
       title="政府购买服务合同"
-      hint="每份合同付了多少、还欠多少、下一项什么时候到期。最近签订的在前。"
+      hint="每份合同付了多少、还欠多少、下一项什么时候到期。"
       actions={
         <div className="row">
           <Button icon={<DownloadOutlined aria-hidden />} href={registerLink(filter)} download>

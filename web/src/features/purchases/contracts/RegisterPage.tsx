@@ -13,6 +13,7 @@ import { Field } from "../../../components/Field";
 import { Loaded } from "../../../components/Loaded";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { NumberInput } from "../../../components/NumberInput";
+import { PageHead } from "../../../components/PageHead";
 import { UnitsSelect } from "../../../components/UnitsSelect";
 import { useUnits } from "../../../components/useUnits";
 import { preventSubmitOnEnter } from "../../../lib/enter";
@@ -88,15 +89,15 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
         }
       }}
     >
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted">
+      <PageHead
+        trail={
+          <>
             <Link to="/contracts">政府购买服务合同</Link> / 登记
-          </p>
-          <h1>登记合同</h1>
-          <p className="muted">照签好的合同填写。登记以后不能改；写错的，付款以前可以作废重新登记。</p>
-        </div>
-      </div>
+          </>
+        }
+        title="登记合同"
+        help="照签好的合同填写。登记以后不能改；写错的，付款以前可以作废重新登记。"
+      />
       <What f={f} set={set} known={known} />
       <Money f={f} set={set} known={known} dated={dated} />
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />

@@ -5,6 +5,7 @@ import { errorMessage } from "../../../api/errors";
 import type { KnownSupplier } from "../../../api/types";
 import { useMe } from "../../../app/session";
 import { EmptyState, Loaded } from "../../../components/Loaded";
+import { PageHead } from "../../../components/PageHead";
 import { ReasonForm } from "../../../components/ReasonForm";
 import { SearchField } from "../../../components/SearchField";
 import { moment } from "../../../lib/dates";
@@ -19,19 +20,16 @@ export function Component() {
   const [text, setText] = useState<string>();
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted">
-            <Link to="/contracts">合同</Link>
-          </p>
-          <h1>供应商</h1>
-          {buy && <p className="muted">响应文件已经开启的，和给本单位来过函的。等待核实的在前。</p>}
-        </div>
+      <PageHead
+        trail={<Link to="/contracts">合同</Link>}
+        title="供应商"
+        help={buy && "响应文件已经开启的，和给本单位来过函的。等待核实的在前。"}
+      >
         {buy && (
           <SearchField value={text ?? ""} onSearch={setText} label="找供应商" placeholder="名称、信用代码或联系人" />
         )}
         {buy && <RequestReset />}
-      </div>
+      </PageHead>
       <Resets quiet={buy} />
       {buy && <Suppliers text={text} />}
     </div>

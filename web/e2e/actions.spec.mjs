@@ -1,7 +1,8 @@
-// Every action of a case, through the panel of its page, by the people who may take it; each says afterwards what happened.
+// Every action of a case, from its page, by the people who may take it; each says afterwards what happened.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { choose, enter, find, go, serving, shot, told } from "./browser.mjs";
+import { awaited, moreButton, pressMore, recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 import { demoPassword } from "./sessions.mjs";
 
@@ -16,15 +17,12 @@ const test = (name, work, size = "wide") =>
 const caseOf = (number) => `/cases/${number}`;
 
 const panel = (page) => page.locator(".actions");
-const button = (page, name) => panel(page).getByRole("button", { name, exact: true });
 const decision = (page) => panel(page).getByRole("button", { name: /^办理：/ });
 const sentence = (page, words) => page.locator(".sentence-large", { hasText: words }).waitFor();
-const event = (page, words) => page.locator(".event-body", { hasText: words }).first().waitFor();
-const waits = (page, words) => page.locator(".waiting li", { hasText: words }).first();
 
 /** Opens the drawer of an action, lets the particulars be filled in, and sends it. */
 async function act(page, name, fill) {
-  await button(page, name).click();
+  await pressMore(page, name);
   await page.locator(".act").waitFor();
   await fill?.(page);
   await send(page);
@@ -59,14 +57,14 @@ describe("the actions of a case", () => {
     await act(page, "转办", to("区委社会工作部", "示例-徐明", "请您接手。"));
     await told(page, "已办理：转办");
     await sentence(page, "现在等 示例-徐明（区委社会工作部）");
-    await event(page, "示例-钱二 转办给 示例-徐明");
+    await recorded(page, "示例-钱二 转办给 示例-徐明");
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
       .waitFor({ state: "detached" });
     await as("office.xu", caseOf(number));
     await decide(page, "受理并听取街道社区意见");
     await send(page);
-    await event(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
+    await recorded(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
   });
 
   for (const size of ["wide", "phone"]) {
@@ -74,7 +72,7 @@ describe("the actions of a case", () => {
     const work = async (page, as) => {
       const number = await play.file();
       await as("ops.bai", caseOf(number));
-      await button(page, "改派").click();
+      await pressMore(page, "改派");
       await page.locator(".act").waitFor();
       await page.locator(".act-buttons .ant-btn-primary").click();
       await page.locator(".act-foot .ant-alert").waitFor();
@@ -82,8 +80,8 @@ describe("the actions of a case", () => {
       await shot(page, `reassign-${size}`);
       await send(page);
       await sentence(page, "现在等 示例-徐明（区委社会工作部）");
-      await event(page, "示例-白运 改派给 示例-徐明");
-      await event(page, "经办人休假，改由徐明办理。");
+      await recorded(page, "示例-白运 改派给 示例-徐明");
+      await recorded(page, "经办人休假，改由徐明办理。");
       // Who had it cannot decide any more; who has it can.
       await as("office.qian", caseOf(number));
       await sentence(page, "现在等 示例-徐明");
@@ -98,7 +96,7 @@ describe("the actions of a case", () => {
       await go(page, caseOf(number));
       await decide(page, "受理并听取街道社区意见");
       await send(page);
-      await event(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
+      await recorded(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
     };
     test(name, work, size);
   }
@@ -107,8 +105,8 @@ describe("the actions of a case", () => {
     const number = await play.reviewed();
     await as("mzj.shi", caseOf(number));
     await act(page, "委派", to("梧桐里街道", "示例-金街", "请核实工作量。"));
-    await event(page, "示例-施民 委派给 示例-金街");
-    await waits(page, "示例-金街").getByText("受 区民政局 委派").waitFor();
+    await recorded(page, "示例-施民 委派给 示例-金街");
+    await (await awaited(page, "示例-金街")).getByText("受 区民政局 委派").waitFor();
     await as("jd01.jin", "/desk");
     await page
       .locator(".task", { hasText: number })
@@ -119,22 +117,20 @@ describe("the actions of a case", () => {
     await page.locator(".act-buttons .ant-btn-primary").click();
     await told(page, "已办理：");
     await go(page, caseOf(number));
-    await event(page, "已协办，交回 区民政局");
+    await recorded(page, "已协办，交回 区民政局");
     await as("mzj.shi", caseOf(number));
     await decide(page, "建议准入");
     await send(page);
-    await event(page, "示例-施民（区民政局）办理「评估会审」：建议准入");
+    await recorded(page, "示例-施民（区民政局）办理「评估会审」：建议准入");
   });
 
   test("前加签, 后加签, 减签: the signers come before and after, and one can be taken off", async (page, as) => {
     const number = await play.reviewed();
     await as("czj.zhang", caseOf(number));
     await act(page, "前加签", to("区政府办", "示例-严办", "请先看经费口径。"));
-    await event(page, "示例-张财 前加签：交 示例-严办（区政府办）");
-    await event(page, "请先看经费口径。");
-    await waits(page, "区财政局")
-      .getByText(/等加签或.*先办/)
-      .waitFor();
+    await recorded(page, "示例-张财 前加签：交 示例-严办（区政府办）");
+    await recorded(page, "请先看经费口径。");
+    await (await awaited(page, "区财政局")).getByText(/等加签或.*先办/).waitFor();
     // Whoever waits for a signer cannot decide yet, and is told so.
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
@@ -143,26 +139,26 @@ describe("the actions of a case", () => {
       await choose(page, page.getByRole("combobox", { name: "减去" }), "示例-严办");
       await page.locator("#opinion").fill("已电话沟通。");
     });
-    await event(page, "示例-张财 减签");
-    await event(page, "已电话沟通。");
-    await waits(page, "示例-严办").waitFor({ state: "detached" });
+    await recorded(page, "示例-张财 减签");
+    await recorded(page, "已电话沟通。");
+    await (await awaited(page, "示例-严办")).waitFor({ state: "detached" });
 
     await act(page, "前加签", to("区政府办", "示例-严办"));
-    await waits(page, "示例-严办").waitFor();
+    await (await awaited(page, "示例-严办")).waitFor();
     await as("zfb.yan", caseOf(number));
     await decide(page, /^同意/, "口径一致。");
     await send(page);
-    await event(page, "口径一致。");
+    await recorded(page, "口径一致。");
     await as("czj.zhang", caseOf(number));
     await act(page, "后加签", to("区督查室", "示例-华督"));
-    await event(page, "示例-张财 后加签：交 示例-华督（区督查室）");
+    await recorded(page, "示例-张财 后加签：交 示例-华督（区督查室）");
     await decide(page, "建议准入");
     await send(page);
-    await waits(page, "示例-华督").getByText("后加签").waitFor();
+    await (await awaited(page, "示例-华督")).getByText("后加签").waitFor();
     await as("dc.hua", caseOf(number));
     await decide(page, /^同意/);
     await send(page);
-    await event(page, "示例-华督（区督查室）办理「评估会审」：同意");
+    await recorded(page, "示例-华督（区督查室）办理「评估会审」：同意");
   });
 
   for (const size of ["wide", "phone"]) {
@@ -180,15 +176,14 @@ describe("the actions of a case", () => {
       await sentence(page, "已暂停计时");
       await sentence(page, /自9月7日（周一）起/);
       await sentence(page, /恢复后还剩 \d+ 个工作日/);
-      await event(page, "委托评审，依据准入办法示例条款。");
+      await recorded(page, "委托评审，依据准入办法示例条款。");
       await page.getByRole("tab", { name: /期限/ }).click();
       await page.locator(".clock", { hasText: "专家评审" }).first().waitFor();
       await shot(page, `paused-${size}`);
-      assert.equal(await button(page, "暂停计时").count(), 0);
+      assert.equal(await (await moreButton(page, "暂停计时")).count(), 0);
       await act(page, "恢复计时");
       await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
-      await page.getByRole("tab", { name: "经过" }).click();
-      await event(page, "恢复计时");
+      await recorded(page, "恢复计时");
     };
     test(name, work, size);
   }
@@ -208,7 +203,7 @@ describe("the actions of a case", () => {
       await as("ops.bai", caseOf(number));
       await act(page, "解除挂起", () => page.locator("#opinion").fill("核查完毕，没有加码。"));
       await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
-      await event(page, "办件自9月7日");
+      await recorded(page, "办件自9月7日");
       await as("jd01.jin", caseOf(number));
       await decision(page).waitFor();
     };
@@ -226,10 +221,10 @@ describe("the actions of a case", () => {
       await choose(page, page.getByRole("combobox", { name: "退回到" }), "形式审查");
       await page.getByRole("radio", { name: new RegExp(`^${mode}`) }).check();
       await send(page);
-      await event(page, `「评估会审」：退回前面的环节${word}`);
-      await event(page, "请补充经费来源说明。");
+      await recorded(page, `「评估会审」：退回前面的环节${word}`);
+      await recorded(page, "请补充经费来源说明。");
       await sentence(page, /现在等 区委社会工作部/);
-      await page.locator(".segment-now", { hasText: "受理" }).getByText("第 2 轮").waitFor();
+      await page.locator(".segment-now", { hasText: "受理" }).waitFor();
       await as("office.qian", caseOf(number));
       await decide(page, "受理并听取街道社区意见");
       await send(page);
@@ -240,14 +235,13 @@ describe("the actions of a case", () => {
   test("催办: once, and not again at once", async (page, as) => {
     const number = await play.file();
     await as("tjj.sun", caseOf(number));
-    const urge = panel(page).getByRole("button", { name: /^催办/ }).first();
-    await urge.click();
+    await pressMore(page, /^催办/);
     await told(page, "已催办");
-    await page.locator(".waiting", { hasText: "催办 1 次" }).waitFor();
-    await page.locator(".timeline-bar").getByText("提醒与已阅").click();
-    await event(page, "示例-孙一 催办（今日第 1 次）");
-    await button(page, "查看现在不能使用的操作").click();
-    await panel(page).getByText("两次催办须间隔 2 小时").first().waitFor({ state: "attached" });
+    await page.locator(".fold-line", { hasText: "催办 1 次" }).waitFor();
+    await recorded(page, "示例-孙一 催办（今日第 1 次）", { routine: true });
+    await pressMore(page, "查看现在不能使用的操作");
+    await page.getByText("两次催办须间隔 2 小时").first().waitFor({ state: "attached" });
+    const urge = (await moreButton(page, /^催办/)).first();
     assert.equal(await urge.getAttribute("aria-disabled"), "true");
     await as("office.qian", "/desk");
     await page.locator(".task", { hasText: number }).getByText("被催办 1 次").waitFor();
@@ -257,7 +251,7 @@ describe("the actions of a case", () => {
     const number = await play.file();
     await as("office.qian", caseOf(number));
     await act(page, "抄送", to("区督查室", "示例-华督", "请关注进度。"));
-    await event(page, "示例-钱二 抄送 示例-华督（区督查室）。");
+    await recorded(page, "示例-钱二 抄送 示例-华督（区督查室）。");
     await as("dc.hua", "/desk");
     const bell = page.getByRole("button", { name: /^消息，/ });
     await bell.click();
@@ -270,8 +264,7 @@ describe("the actions of a case", () => {
     await page.getByRole("switch", { name: "只看未阅" }).click();
     await copy.getByText("已阅").first().waitFor();
     await as("office.qian", caseOf(number));
-    await page.locator(".timeline-bar").getByText("提醒与已阅").click();
-    await event(page, "示例-华督 已阅");
+    await recorded(page, "示例-华督 已阅", { routine: true });
   });
 
   test("撤回: a decision is taken back while nobody has gone on", async (page, as) => {
@@ -282,7 +275,7 @@ describe("the actions of a case", () => {
     await sentence(page, "填报意见");
     await act(page, "撤回", () => page.locator("#opinion").fill("漏看一份附件。"));
     await sentence(page, /现在等 区委社会工作部 审查申请是否受理/);
-    await event(page, "撤回");
+    await (await recorded(page, "办理「形式审查」")).getByText("已撤回").waitFor();
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
       .waitFor();
@@ -309,7 +302,7 @@ describe("the actions of a case", () => {
     await page.keyboard.press("Control+Enter");
     await told(page, "已办理：");
     await go(page, caseOf(number));
-    await event(page, "材料齐全，予以受理。");
+    await recorded(page, "材料齐全，予以受理。");
   });
 });
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { enter, overflow, serving, shot, told } from "./browser.mjs";
+import { pressMore } from "./case.mjs";
 import { Play, soon } from "./play.mjs";
 
 const [street, chair, organiser] = ["jd02.wei", "sq0201.xie", "sq0201.chi"];
@@ -52,13 +53,10 @@ it("shows the form of the task that was opened", () =>
     await enter(page, organiser, `/cases/${number}`);
     const drawer = page.getByRole("dialog");
     for (const [task, own, other] of [
-      [/^委托投票/, "#f_proxies", "#f_withdrawn"],
-      [/^候选人退出/, "#f_withdrawn", "#f_proxies"],
+      [/^办理：.*委托投票/, "#f_proxies", "#f_withdrawn"],
+      [/^办理：候选人退出/, "#f_withdrawn", "#f_proxies"],
     ]) {
-      await page
-        .getByRole("region", { name: task })
-        .getByRole("button", { name: /^办理：/ })
-        .click();
+      await page.locator(".actions").getByRole("button", { name: task }).click();
       await drawer
         .locator(`[id^=${own.slice(1)}]`)
         .first()
@@ -80,7 +78,7 @@ it("opens an amendment with one button, and keeps a day that was refused", async
   await at.visit("phone", async (page) => {
     await page.route("**/check", () => undefined); // the running check is slow: the answer itself is refused
     await enter(page, street, `/cases/${number}`);
-    await page.getByRole("button", { name: "变更选举日", exact: true }).click();
+    await pressMore(page, "变更选举日");
     await typeDay(page, "9999-12-31");
     await page.getByRole("dialog").locator("textarea").fill("台风预警，推迟举行。");
     await page.getByRole("button", { name: "写明理由，公布新的选举日" }).click();
@@ -96,7 +94,7 @@ it("opens an amendment with one button, and keeps a day that was refused", async
   await at.visit("wide", async (page) => {
     await enter(page, street, `/cases/${number}`);
     await page
-      .getByRole("region", { name: /^变更选举日/ })
+      .locator(".todo", { hasText: "变更选举日" })
       .getByRole("button", { name: /^办理：/ })
       .click();
     assert.match(await page.locator("#f_day").inputValue(), /^9999-12-31/);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both } from "./access.mjs";
 import { enter, go, serving } from "./browser.mjs";
+import { recorded } from "./case.mjs";
 import { Play, soon } from "./play.mjs";
 
 let play;
@@ -77,7 +78,7 @@ describe("批量处置", () => {
     assert.equal(await page.locator(".batch-item").count(), 1);
     // It is in the record of each, in the name of whoever ran it.
     await go(page, `/cases/${late[0]}`);
-    await page.getByText("月底前要办结").first().waitFor();
+    await recorded(page, "月底前要办结", { routine: true });
     const events = await play.ask("ops.bai", "GET", `/cases/${late[0]}/events?limit=200`);
     assert.deepEqual(
       events.filter((e) => e.type === "task.urged").map((e) => e.actor.user),

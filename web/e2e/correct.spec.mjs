@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen } from "./access.mjs";
 import { enter, serving } from "./browser.mjs";
+import { pressMore, recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -12,7 +13,6 @@ const at = serving(async (url) => {
 });
 const caseOf = (number) => `/cases/${number}`;
 const decision = (page) => page.locator(".actions").getByRole("button", { name: /^办理：/ });
-const event = (page, words) => page.locator(".event-body", { hasText: words }).first().waitFor();
 const inView = (locator) =>
   locator.evaluate((e) => {
     const box = e.getBoundingClientRect();
@@ -51,7 +51,7 @@ for (const size of ["wide", "phone"]) {
         await send(page);
 
         // A wrong return can be undone until the applicant has acted.
-        await page.locator(".actions").getByRole("button", { name: "撤回", exact: true }).click();
+        await pressMore(page, "撤回");
         await send(page);
         await decision(page).click();
         await page.locator(".answer", { hasText: "退回申请单位补正" }).click();
@@ -63,7 +63,6 @@ for (const size of ["wide", "phone"]) {
         await send(page);
 
         await enter(page, "tjj.sun", caseOf(number));
-        await page.locator(".waiting li", { hasText: "已查看" }).first().waitFor();
         await decision(page).click();
         assert.match((await page.locator(".act > *").first().textContent()) ?? "", /请写明文号/);
         const legal = page.locator("#f_legal");
@@ -73,7 +72,7 @@ for (const size of ["wide", "phone"]) {
         await legal.fill("统计年报制度（统字〔2026〕9号）");
         await page.locator("#opinion").fill("已写明文号。");
         await send(page);
-        await event(page, "申请表已更正（第 2 版）");
+        await recorded(page, "申请表已更正（第 2 版）");
 
         await enter(page, "office.qian", caseOf(number));
         await decision(page).click();

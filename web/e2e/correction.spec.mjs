@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen } from "./access.mjs";
 import { enter, serving, told } from "./browser.mjs";
+import { recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 import { cookieOf } from "./sessions.mjs";
 
@@ -62,8 +63,8 @@ for (const size of ["wide", "phone"]) {
         await page.keyboard.type("5"); // it replaces the wrong value
         await submit(page).click();
         await page.locator("h1", { hasText: "第 5 届" }).waitFor();
-        await page.locator(".event-body", { hasText: "第几届：原为 4 → 现为 5" }).waitFor();
-        await page.getByRole("tab", { name: /材料/ }).click();
+        await recorded(page, "第几届：原为 4 → 现为 5");
+        await page.getByRole("tab", { name: "详情" }).click();
         await page.locator(".form-line", { hasText: "第几届" }).getByText("已更正").waitFor();
         await page.getByRole("link", { name: "更正第几届" }).waitFor();
         await seen(page, "correction-marked");
@@ -98,6 +99,7 @@ for (const size of ["wide", "phone"]) {
       at.visit(size, async (page) => {
         await elect(secretary, number);
         await enter(page, secretary, `/cases/${number}`);
+        await page.locator(".segment").first().waitFor();
         const segments = await page.locator(".segment-title").allTextContents();
         const pending = page.getByRole("region", { name: "等待确认的更正" });
         const propose = async () => {
@@ -158,7 +160,7 @@ for (const size of ["wide", "phone"]) {
           await page.locator(".act-buttons .ant-btn-primary").click();
           await page.locator(".act").waitFor({ state: "detached" });
           await page.goto(`/cases/${number}`);
-          await page.locator(".event-body", { hasText: /实际办理日期.*经办人外出/ }).waitFor();
+          await recorded(page, /实际办理日期.*经办人外出/);
 
           await open(page); // the case has ended
           await page.locator("button.correct-line").first().waitFor();

@@ -188,7 +188,7 @@ describe("事项设计", () => {
     await at.visit("wide", async (page) => {
       await enter(page, "sq0101.tao", `/cases/${number}`);
       // Seven days, not the three of the second version.
-      await page.getByText(`《${name}公示》，公示至 9月14日`).first().waitFor();
+      await page.locator(".sentence-large", { hasText: "至 9月14日" }).waitFor();
       const { now } = await play.ask("ops.bai", "GET", "/clock");
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(now) + 9 * 86_400_000).toISOString(),

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen, violations } from "./access.mjs";
 import { enter, go, serving, shot, told } from "./browser.mjs";
+import { recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -162,7 +163,7 @@ for (const size of ["wide", "phone"]) {
         await told(page, "已办理 2 件");
         for (const number of numbers) {
           await go(page, `/cases/${number}`);
-          await page.locator(".event-note", { hasText: "两件材料都齐全。" }).waitFor();
+          await recorded(page, "两件材料都齐全。");
         }
       }));
 

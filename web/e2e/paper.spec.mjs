@@ -179,7 +179,7 @@ describe("the receipt of a refusal", () => {
       await shot(page, "refusal-receipt");
 
       await page.getByRole("link", { name: "回到办件" }).click();
-      const documents = page.getByRole("tabpanel", { name: "文书" }).getByRole("listitem");
+      const documents = page.getByRole("region", { name: "文书", exact: true }).getByRole("listitem");
       await documents.filter({ hasText: "回执" }).getByRole("button", { name: "预览" }).click();
       await page.getByText("槐荫社区居民委员会（盖章）").waitFor();
     });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both } from "./access.mjs";
 import { enter, serving, told } from "./browser.mjs";
+import { moreButton, pressMore, recorded } from "./case.mjs";
 import { organiser, Vote } from "./vote.mjs";
 
 const title = { again: "楼道照明更新", short: "屋面防水改造", fresh: "门禁系统更换" };
@@ -32,7 +33,6 @@ async function proposed(url, name) {
 
 const noticesOf = async (vote) => (await vote.ask("ops.bai", "GET", `/cases/${vote.number}`)).notices;
 const caseOf = (vote, tab = "") => `/cases/${vote.number}${tab && `?tab=${tab}`}`;
-const button = (page) => page.locator(".actions").getByRole("button", { name: "补公示", exact: true });
 const drawer = (page) => page.locator(".ant-drawer-open .incident");
 
 /** «9月22日（周二）»: so many days after a day. */
@@ -46,12 +46,13 @@ async function lastDay(days) {
 async function displayed(page, vote, name, until) {
   await enter(page, organiser, caseOf(vote, "notices"));
   const newest = page.locator(".notice").first();
-  await newest.getByRole("link", { name }).waitFor();
+  const subject = name.split("：").at(-1);
+  await newest.getByRole("link", { name: subject }).waitFor();
   await newest.getByText("再次公示").waitFor();
   await newest.locator(".notice-state", { hasText: "公示中" }).getByText(`${until}`).waitFor();
-  assert.equal(await page.locator(".notice", { hasText: name }).count(), 2, "the first display stays on record");
-  assert.equal(await button(page).count(), 0, "who is no operator is not offered it");
+  assert.equal(await page.locator(".notice", { hasText: subject }).count(), 2, "the first display stays on record");
   await both(page, `republished-${vote.number}`);
+  assert.equal(await (await moreButton(page, "补公示")).count(), 0, "who is no operator is not offered it");
   await page.goto(`/notices?text=${encodeURIComponent(name)}`);
   await page.locator(".notice-item").nth(1).waitFor();
   await page.locator(".notice-item").first().locator(".notice-state", { hasText: until }).waitFor();
@@ -63,7 +64,7 @@ describe("补公示", () => {
 
   visit("displays a notice again from the page of its case, and says until when", async (page) => {
     await enter(page, "ops.bai", caseOf(again));
-    await button(page).click();
+    await pressMore(page, "补公示");
     await page.locator(".act").waitFor();
     await page.locator(".act-buttons .ant-btn-primary").click();
     await page.locator(".act .ant-alert", { hasText: "请填写公示的天数（1 至 90）" }).waitFor();
@@ -74,8 +75,8 @@ describe("补公示", () => {
     await page.locator(".act").waitFor({ state: "detached" });
     await told(page, "已办理：补公示");
     const until = await lastDay(20);
-    const line = page.locator(".event-body", { hasText: "补公示" }).first();
-    await line.getByText(`${title.again}：清册公示》，公示至 ${until}`).waitFor();
+    const line = await recorded(page, "补公示");
+    await line.getByText(`清册公示》，公示至 ${until}`).waitFor();
     await line.getByText("楼道张贴的公告被雨淋坏").waitFor();
     await both(page, "republish-timeline");
     await displayed(page, again, `${title.again}：清册公示`, until);
@@ -102,10 +103,10 @@ describe("补公示", () => {
 
   visit("says why what was never displayed cannot be displayed again", async (page) => {
     await enter(page, "ops.bai", caseOf(fresh));
-    await page.getByRole("button", { name: "查看现在不能使用的操作" }).click();
-    await button(page).waitFor();
-    assert.equal(await button(page).getAttribute("aria-disabled"), "true");
-    await button(page).hover();
+    await pressMore(page, "查看现在不能使用的操作");
+    const button = await moreButton(page, "补公示");
+    assert.equal(await button.getAttribute("aria-disabled"), "true");
+    await button.hover();
     await page.locator(".ant-tooltip:visible", { hasText: "没有公示过的公告" }).waitFor();
   });
 });

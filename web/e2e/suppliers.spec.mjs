@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { choose, enter, overflow, serving, shot } from "./browser.mjs";
+import { unfold } from "./case.mjs";
 import { Play } from "./play.mjs";
 import { demoPassword } from "./sessions.mjs";
 
@@ -145,9 +146,12 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("已经送达采购单位").waitFor();
         await shot(page, `suppliers-letter-${size}`);
         await enter(page, who.office, `/cases/${purchase.number}`);
-        await page.getByText("届时才能开启").waitFor();
+        await page.getByText("截止以后才能开启").waitFor();
         await shot(page, `suppliers-received-${size}`);
-        await page.getByRole("link", { name: /XW-ZY/ }).first().waitFor(); // it became a case when it arrived
+        await (await unfold(page, "子办件"))
+          .getByRole("link", { name: /采购质疑/ })
+          .first()
+          .waitFor(); // it became a case when it arrived
         assert.equal(await page.getByText("912,000").count(), 0);
         await shot(page, `suppliers-sealed-${size}`);
       });
@@ -174,7 +178,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `suppliers-late-${size}`);
         await play.comes(who.office, purchase.number, "open");
         await enter(page, who.office, `/cases/${purchase.number}`);
-        await page.getByText("912,000.00 元").waitFor();
+        await (await unfold(page, "网上递交的文件")).getByText("912,000.00 元", { exact: true }).waitFor();
         await shot(page, `suppliers-opened-${size}`);
         assert.equal(await overflow(page), 0);
         await page.getByRole("link", { name: "核实供应商" }).click();
@@ -273,6 +277,7 @@ describe("公益创投", () => {
     });
     await at.visit("wide", async (page) => {
       await enter(page, office, `/cases/${number}`);
+      await unfold(page, "网上递交的文件");
       await page.getByText("楼道互助：预算明细").waitFor();
       await shot(page, "grants-case");
       await page

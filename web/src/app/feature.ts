@@ -78,9 +78,11 @@ export interface FormWidgetProps {
 export interface SlotProps {
   /** On the desk, above the tasks: work that belongs to no case. */
   deskPanels: { me: Me };
-  /** On the page of a case, above the tabs. */
+  /** In a case's tab 详情: lines that open (Fold). */
   casePanels: CaseProps;
-  /** At the top of a case's tab 公告. */
+  /** In a case's list 您要办的: work that is no task (Todo). */
+  caseTodos: CaseProps;
+  /** In a case's tab 文件, below its notices: lines that open (Fold). */
   caseNotices: CaseProps;
   /** In the drawer where a task is answered: the stage of the task, and what has been chosen and entered so far. */
   answerBrief: CaseProps & { stage?: string; answer?: string; opinion?: string; form?: FormData };

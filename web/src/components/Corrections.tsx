@@ -13,6 +13,13 @@ interface Props {
   closedAt?: string;
 }
 
+/** Counts the versions of a form that have replaced a value. Those that only filled in empty fields do not count. */
+export function countChangedVersions({ versions = [], schema, ui }: Filing): number {
+  const replaces = (form: Filing["form"], i: number) =>
+    changesOf(schema, ui, versions[i]?.form ?? {}, form, String).some((c) => c.before);
+  return versions.slice(1).filter((v, i) => v.correction || replaces(v.form, i)).length;
+}
+
 /** Shows the old and new values of the fields that answers and corrections have changed. */
 export function Corrections({ filing, last, closedAt }: Props) {
   const unitName = useUnitName(closedAt);
@@ -57,7 +64,8 @@ function headingOf(changes: Change[], isCorrection?: boolean): string {
   return changes.some((c) => c.before) ? `更改了 ${changes.length} 处` : `填写了 ${changes.length} 项`;
 }
 
-/** Marks a value that a correction has changed. */
-export function CorrectedTag({ filing, field }: { filing: Filing; field: string }) {
-  return isCorrected(filing, field) ? <span className="tag tag-yellow corrected-tag">已更正</span> : null;
+/** Marks a value if a correction has changed one of its fields. */
+export function CorrectedTag({ filing, fields }: { filing: Filing; fields: string[] }) {
+  const corrected = fields.some((field) => isCorrected(filing, field));
+  return corrected ? <span className="tag tag-yellow corrected-tag">已更正</span> : null;
 }

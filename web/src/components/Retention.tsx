@@ -4,10 +4,11 @@ import { useState } from "react";
 import { api, data, once } from "../api/client";
 import { keys } from "../api/keys";
 import { moment } from "../lib/dates";
+import { Fold } from "./Fold";
 import { ReasonForm } from "./ReasonForm";
 
 /** Shows the retention period of the personal data on a roll or in private fields. An auditor can place a hold on it. */
-export function Retention({ number }: { number: string }) {
+export function Retention({ number, folded }: { number: string; folded?: boolean }) {
   const client = useQueryClient();
   const queryKey = keys.case(number, "retention");
   const path = { number };
@@ -28,9 +29,8 @@ export function Retention({ number }: { number: string }) {
     return null;
   }
   const label = kept.hold ? "不再暂缓" : "暂缓删除";
-  return (
-    <section className="panel panel-pad stack" aria-labelledby="retention-title">
-      <h2 id="retention-title">保存期限</h2>
+  const content = (
+    <>
       {kept.parts.map((p) => (
         <p key={p.part}>
           <strong>{p.title}</strong>：{p.sentence}。
@@ -65,6 +65,16 @@ export function Retention({ number }: { number: string }) {
           </div>
         )
       )}
+    </>
+  );
+  return folded ? (
+    <Fold title="保存期限" summary={kept.hold ? "暂缓删除" : kept.parts.map((p) => p.sentence).join("；")}>
+      {content}
+    </Fold>
+  ) : (
+    <section className="panel panel-pad stack" aria-labelledby="retention-title">
+      <h2 id="retention-title">保存期限</h2>
+      {content}
     </section>
   );
 }

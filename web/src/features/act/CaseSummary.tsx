@@ -52,7 +52,7 @@ export function CaseSummary({ detail }: { detail: CaseDetail }) {
             <dt>{line.title}</dt>
             <dd className={line.long ? "clamp" : undefined}>
               {line.text || "未填"}
-              <CorrectedTag filing={filing} field={line.field} />
+              <CorrectedTag filing={filing} fields={[line.field]} />
             </dd>
           </div>
         ))}

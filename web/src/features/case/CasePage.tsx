@@ -1,55 +1,31 @@
-import { EditOutlined, PrinterOutlined } from "@ant-design/icons";
-import { Alert, Button, Tabs } from "antd";
+import { Button, Tabs } from "antd";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { features } from "../../app/features";
-import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { anyField } from "../../components/CorrectLink";
-import { DocumentList } from "../../components/documents/DocumentList";
 import { Loaded } from "../../components/Loaded";
-import { Sentence } from "../../components/Sentence";
-import { CardTag, StateTag } from "../../components/Tags";
+import { PageHead } from "../../components/PageHead";
+import { StateTag } from "../../components/Tags";
 import { useCase } from "../../components/useCase";
 import { useFilters } from "../../components/useFilters";
-import { oneOf } from "../../lib/filters";
 import { openTaskOf } from "../../lib/tasks";
 import { ActDrawer } from "../act/ActDrawer";
 import { answersOf } from "../act/actions";
 import { useMarkRead } from "../act/useMarkRead";
-import { PendingCorrection } from "../correct/PendingCorrection";
-import { SimilarCases } from "../lists/SimilarCases";
-import { ActionPanel } from "./ActionPanel";
-import { ArchiveTab } from "./ArchiveTab";
-import { CaseObjections } from "../act/CaseObjections";
-import { LinkedCases } from "./LinkedCases";
-import { MaterialTab } from "./MaterialTab";
-import { NoticeTab } from "./NoticeTab";
-import { OpinionTab } from "./OpinionTab";
-import { Receipt } from "./Receipt";
+import { DetailsTab } from "./DetailsTab";
+import { FilesTab } from "./FilesTab";
+import { History, RecentHistory } from "./History";
+import { MoreActions } from "./MoreActions";
+import { MyTasks } from "./MyTasks";
 import { RuntimeTab } from "./RuntimeTab";
-import { StageBar } from "./StageBar";
-import { Timeline } from "./Timeline";
-import { VerifyBadge } from "./VerifyBadge";
-import { Waiting } from "./Waiting";
+import { Summary } from "./Summary";
+import { tabOf } from "./tabs";
 import "./case.css";
 
 const CaseFlow = lazy(() => import("../flow/CaseFlow"));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
-
-const tabs = [
-  "events",
-  "days",
-  "deadlines",
-  "forecast",
-  "materials",
-  "documents",
-  "notices",
-  "opinions",
-  "archive",
-  "inside",
-] as const;
 
 export function Component() {
   const { number = "" } = useParams();
@@ -63,17 +39,18 @@ export function Component() {
   );
 }
 
-/** Where is it, who has it, what did everyone say? */
+/** What is it about, who is awaited until when, and what do I have to do? */
 function CaseView({ detail }: { detail: CaseDetail }) {
-  const { case: c } = detail;
+  const { number } = detail.case;
   useMarkRead(detail);
   const [search, set] = useFilters();
   const [acting, setActing] = useState<ActionOffer[]>();
-  const tab = oneOf(search.get("tab"), tabs) ?? "events";
+  const watches = useMe().menu.includes("ops");
+  const part = search.get("tab");
+  const tab = tabOf(part, watches);
+  const step = search.get("step") ?? undefined;
   const wanted = search.get("act") ?? openTaskOf(detail, search.get("amend"));
   const correcting = search.get("correct");
-  const watches = useMe().menu.includes("ops");
-  const links = features.flatMap((f) => f.caseLinks?.(detail) ?? []);
 
   // A link from the desk, or the button of an amendment, opens the drawer of its task at once.
   useEffect(() => {
@@ -87,95 +64,36 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   }, [wanted, detail.actions, set]);
 
   const flow = (
-    <Suspense>
-      <CaseFlow number={c.number} selected={search.get("step") ?? undefined} onSelect={(step) => set({ step })} />
-    </Suspense>
+    <>
+      <Suspense>
+        <CaseFlow number={number} selected={step} onSelect={(id) => set({ step: id })} />
+      </Suspense>
+      <History detail={detail} step={step} part={part} onEveryStep={() => set({ step: undefined })} />
+    </>
   );
+  const tabs = [
+    { key: "details", label: "详情", children: <DetailsTab detail={detail} unfolded={part === "materials"} /> },
+    { key: "flow", label: "流程和经过", children: flow },
+    { key: "files", label: "文件", children: <FilesTab detail={detail} part={part} /> },
+    ...(watches ? [{ key: "inside", label: "运行", children: <RuntimeTab detail={detail} /> }] : []),
+  ];
   return (
     <>
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted num">
-            <Link to="/cases">办件</Link> / {c.number}
-          </p>
-          <h1>{c.title}</h1>
-          <p className="row case-meta">
-            <StateTag state={c.state} name={c.state_name} />
-            <CardTag card={c.card} />
-            <span className="muted">
-              {c.kind_name} · {c.unit_name} {c.initiator_name}
-              {c.reference && ` · 对方编号 ${c.reference}`}
-            </span>
-            <VerifyBadge number={c.number} head={detail.head} />
-          </p>
+      <Head detail={detail} onAct={setActing} onCorrect={() => set({ correct: anyField })} />
+      <Summary detail={detail} />
+      <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
+        <div className="case-side">
+          <MyTasks detail={detail} onAct={setActing} />
+          {tab !== "flow" && <RecentHistory detail={detail} />}
         </div>
-        {links.map(({ to, label, primary }) => (
-          <Link key={to} to={to}>
-            <Button type={primary ? "primary" : "default"}>{label}</Button>
-          </Link>
-        ))}
-        <Button icon={<EditOutlined aria-hidden />} onClick={() => set({ correct: anyField })}>
-          更正
-        </Button>
-        {detail.procedure.slip && (
-          <Link to={`/cases/${encodeURIComponent(c.number)}/slip`}>
-            <Button icon={<PrinterOutlined aria-hidden />}>给居民的查询单</Button>
-          </Link>
-        )}
-        <Link to={`/cases/${encodeURIComponent(c.number)}/print`}>
-          <Button icon={<PrinterOutlined aria-hidden />}>{detail.procedure.refuses ? "打印回执" : "打印审批表"}</Button>
-        </Link>
-      </div>
-
-      <Sentence of={detail.sentence} large />
-      <StageBar detail={detail} />
-
-      <div className="case-columns">
-        <div className="stack">
-          <Receipt number={c.number} />
-          {detail.account_notes?.map((note) => (
-            <Alert key={note.text} type="warning" showIcon title={note.text} />
-          ))}
-          <PendingCorrection detail={detail} />
-          <SimilarCases detail={detail} />
-          <Waiting detail={detail} />
-          <CaseObjections detail={detail} />
-          <Slot name="casePanels" props={{ detail }} />
-          <LinkedCases of={detail.family} readsOnly={detail.reads_only} />
-          <div className="panel case-tabs">
-            <Tabs
-              activeKey={tab}
-              onChange={(key) => set({ tab: key === "events" ? undefined : key })}
-              items={[
-                { key: "events", label: "经过", children: <Timeline number={c.number} /> },
-                { key: "deadlines", label: "流程", children: flow },
-                {
-                  key: "materials",
-                  label: `材料 ${detail.filing.attachments.length || ""}`,
-                  children: <MaterialTab detail={detail} />,
-                },
-                {
-                  key: "documents",
-                  label: "文书",
-                  children: (
-                    <div className="tab-pad">
-                      <DocumentList number={c.number} />
-                    </div>
-                  ),
-                },
-                {
-                  key: "notices",
-                  label: `公告 ${detail.notices.length || ""}`,
-                  children: <NoticeTab detail={detail} />,
-                },
-                { key: "opinions", label: "意见", children: <OpinionTab detail={detail} /> },
-                { key: "archive", label: "档案", children: <ArchiveTab number={c.number} /> },
-                ...(watches ? [{ key: "inside", label: "运行", children: <RuntimeTab detail={detail} /> }] : []),
-              ].map((item) => ({ ...item, destroyOnHidden: true }))}
-            />
-          </div>
+        <div className="panel case-tabs">
+          <Tabs
+            activeKey={tab}
+            onChange={(key) => set({ tab: key === "details" ? undefined : key, step: undefined })}
+            items={tabs}
+            destroyOnHidden
+          />
         </div>
-        <ActionPanel detail={detail} onAct={setActing} />
       </div>
       <ActDrawer detail={detail} offers={acting} onClose={() => setActing(undefined)} />
       {correcting && (
@@ -184,5 +102,45 @@ function CaseView({ detail }: { detail: CaseDetail }) {
         </Suspense>
       )}
     </>
+  );
+}
+
+interface HeadProps {
+  detail: CaseDetail;
+  onAct: (offers: ActionOffer[]) => void;
+  onCorrect: () => void;
+}
+
+function Head({ detail, onAct, onCorrect }: HeadProps) {
+  const { case: c } = detail;
+  const links = features.flatMap((f) => f.caseLinks?.(detail) ?? []);
+  const trail = (
+    <>
+      <Link to="/cases">办件</Link> / {c.kind_name} / <span className="num">{c.number}</span>
+      {c.reference && ` · 对方编号 ${c.reference}`}
+    </>
+  );
+  const title = (
+    <>
+      {c.title} <StateTag state={c.state} name={c.state_name} />
+    </>
+  );
+  return (
+    <div className="case-head">
+      <PageHead trail={trail} title={title}>
+        {links.map(({ to, label }) => (
+          <Link key={to} to={to}>
+            <Button tabIndex={-1}>{label}</Button>
+          </Link>
+        ))}
+        <Button onClick={onCorrect}>更正</Button>
+        <Link to={`/cases/${encodeURIComponent(c.number)}/print`}>
+          <Button tabIndex={-1} aria-label={detail.procedure.refuses ? "打印回执" : "打印审批表"}>
+            打印
+          </Button>
+        </Link>
+        <MoreActions detail={detail} onAct={onAct} />
+      </PageHead>
+    </div>
   );
 }

@@ -27,7 +27,6 @@ export function ExportArchive({ number }: { number: string }) {
         <Checkbox checked={black} onChange={(e) => setBlack(e.target.checked)}>
           涂黑姓名
         </Checkbox>
-        <span className="muted">一个带签名的文件，收到的人不联网也能核验。</span>
       </div>
       {black && (
         <div>

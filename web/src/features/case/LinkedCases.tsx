@@ -1,41 +1,46 @@
 import { Link } from "react-router";
 import type { Family as Relatives } from "../../api/types";
+import type { CaseProps } from "../../app/feature";
+import { Fold } from "../../components/Fold";
 import { CardTag, StateTag } from "../../components/Tags";
-import { standingsOf } from "./family";
+import { standingsOf, sumUpCases } from "./family";
 import { UrgeCases } from "./UrgeCases";
 
 /** More cases than this are counted by segment. */
 const listed = 6;
 
 /** The cases linked with this one: the one that opened it, those it has opened, and the others of the same parent. */
-export function LinkedCases({ of, readsOnly }: { of?: Relatives; readsOnly?: boolean }) {
-  if (!of) {
+export function LinkedCases({ detail }: CaseProps) {
+  const { family, waits, reads_only } = detail;
+  if (!family) {
     return null;
   }
+  const { parent, children, siblings, later = [] } = family;
+  const awaitsChildren = waits.some((w) => w.what === "child" && !w.closed);
   const groups: [string, Relatives["children"]][] = [
-    ["主办件", of.parent ? [of.parent] : []],
-    ["子办件", of.children],
-    ["同一主办件的其他子办件", of.siblings],
-    ["后来重新提出的", of.later ?? []],
+    ["子办件", children],
+    ["同批的办件", siblings],
+    ["重新提出的", later],
   ];
-  const shown = groups.filter(([, cases]) => cases.length > 0);
-  if (shown.length === 0) {
-    return null;
-  }
   return (
-    <section className="panel" aria-labelledby="family-title">
-      <h2 id="family-title">关联办件</h2>
-      {shown.map(([title, cases]) => (
-        <div key={title} className="family">
-          <h3>{title}</h3>
-          {cases.length > listed ? (
-            <Counted cases={cases} urges={cases === of.children && !readsOnly} />
-          ) : (
-            <List cases={cases} />
-          )}
-        </div>
-      ))}
-    </section>
+    <>
+      {parent && (
+        <Fold title="主办件" summary={<Link to={`/cases/${encodeURIComponent(parent.number)}`}>{parent.title}</Link>} />
+      )}
+      {groups
+        .filter(([, cases]) => cases.length > 0)
+        .map(([title, cases]) => (
+          <Fold key={title} title={title} summary={sumUpCases(cases)} open={cases === children && awaitsChildren}>
+            <div className="family">
+              {cases.length > listed ? (
+                <Counted cases={cases} urges={cases === children && !reads_only} />
+              ) : (
+                <List cases={cases} />
+              )}
+            </div>
+          </Fold>
+        ))}
+    </>
   );
 }
 

@@ -1,9 +1,11 @@
 import { App, Button } from "antd";
+import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { CaseDetail, CaseRuntime, Delivery } from "../../api/types";
 import { useMe } from "../../app/session";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import { Fold } from "../../components/Fold";
+import { Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { longMoment, moment } from "../../lib/dates";
 import { useCaseRuntime, useDeliveries, useResend } from "./api";
@@ -14,46 +16,42 @@ export function RuntimeTab({ detail }: { detail: CaseDetail }) {
   const { number } = detail.case;
   const inside = useCaseRuntime(number);
   return (
-    <div className="tab-pad stack inside">
-      <section className="stack" aria-labelledby="inside-waits">
-        <h3 id="inside-waits">等外部答复</h3>
-        <Waits detail={detail} />
+    <div className="case-details inside">
+      <section className="case-part" aria-labelledby="inside-engine">
+        <h2 id="inside-engine">引擎</h2>
+        <Loaded query={inside} rows={3}>
+          {(i) => <Engine of={i} />}
+        </Loaded>
         <p>
           <Link to={`/ops?case=${encodeURIComponent(number)}&state=all`}>这件办件的卡点</Link>
         </p>
       </section>
-      <section className="stack" aria-labelledby="inside-engine">
-        <h3 id="inside-engine">引擎</h3>
-        <Loaded query={inside} rows={3}>
-          {(i) => <Engine of={i} />}
-        </Loaded>
-      </section>
-      <section className="stack" aria-labelledby="inside-told">
-        <h3 id="inside-told">通知送达</h3>
-        <Told number={number} />
-      </section>
+      <Waits detail={detail} />
+      <Told number={number} />
     </div>
   );
 }
 
 function Waits({ detail }: { detail: CaseDetail }) {
-  const { waits } = detail;
-  if (!waits || waits.length === 0) {
-    return <p className="muted">没有在等外部单位；在等的待办见上方「现在等谁」。</p>;
+  const waits = detail.waits.filter((w) => !w.closed);
+  if (waits.length === 0) {
+    return null;
   }
   return (
-    <ul className="inside-lines">
-      {waits.map((w) => (
-        <li key={w.wait}>
-          <strong>{w.for}</strong>
-          <span className="muted">
-            在 {w.court}，自 {moment(w.since)}
-            {w.until && `，至 ${moment(w.until)}`}
-            {w.basis.text && `；依据：${w.basis.text}`}
-          </span>
-        </li>
-      ))}
-    </ul>
+    <Fold title="等候" summary={waits.map((w) => w.for).join("、")}>
+      <ul className="inside-lines">
+        {waits.map((w) => (
+          <li key={w.wait}>
+            <strong>{w.for}</strong>
+            <span className="muted">
+              在 {w.court}，自 {moment(w.since)}
+              {w.until && `，至 ${moment(w.until)}`}
+              {w.basis.text && `；依据：${w.basis.text}`}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Fold>
   );
 }
 
@@ -111,24 +109,36 @@ function Engine({ of }: { of: CaseRuntime }) {
   );
 }
 
+/** Of more deliveries than this, the earlier ones are listed on request. */
+const listed = 8;
+
 function Told({ number }: { number: string }) {
   const pages = useDeliveries(number);
+  const [all, setAll] = useState(false);
   return (
     <Loaded query={pages} rows={3}>
-      {(rows) =>
-        rows.length === 0 ? (
-          <EmptyState title="还没有发出通知" hint="这件办件的提醒发给谁、何时送达、何时已读，会列在这里。" />
+      {(rows) => {
+        const failed = rows.filter((d) => d.state === "failed").length;
+        const summary = `最近 ${rows.length} 条，${failed > 0 ? `${failed} 条没有送达` : "没有发送失败的"}`;
+        return rows.length === 0 ? (
+          <Fold title="通知送达" summary="还没有发出通知" />
         ) : (
-          <>
+          <Fold title="通知送达" summary={summary} open>
             <ul className="inside-lines">
-              {rows.map((d) => (
+              {(all ? rows : rows.slice(0, listed)).map((d) => (
                 <DeliveryLine key={d.id} of={d} number={number} />
               ))}
             </ul>
-            <LoadMore pages={pages} />
-          </>
-        )
-      }
+            {all || rows.length <= listed ? (
+              <LoadMore pages={pages} />
+            ) : (
+              <button type="button" className="link-button" onClick={() => setAll(true)}>
+                更早的通知
+              </button>
+            )}
+          </Fold>
+        );
+      }}
     </Loaded>
   );
 }

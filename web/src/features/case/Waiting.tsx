@@ -1,82 +1,84 @@
-import { Button } from "antd";
-import { useState } from "react";
-import type { CaseDetail } from "../../api/types";
+import type { CaseDetail, Task } from "../../api/types";
+import type { CaseProps } from "../../app/feature";
 import { AnswerDots } from "../../components/AnswerDots";
+import { Fold } from "../../components/Fold";
 import { DueTag, HolderTag } from "../../components/Tags";
-import { answersByStage, counter, isMany, isOpen } from "../../lib/answers";
-import { lastDay, moment, shortDay } from "../../lib/dates";
+import { answersByStage, counter, isMany, isOpen, markLabel, tally } from "../../lib/answers";
+import { moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
 import { roundNote } from "../../lib/stages";
-import { waitTitle } from "./notes";
 
-/** Of more tasks than this only the most pressing are listed at first. */
-const listed = 7;
+/** Up to this many answers of a running stage are shown at once. */
+const unfolded = 12;
 
-/** Everyone the case is waiting for, with what is left; the sentence above names only the nearest. */
-export function Waiting({ detail }: { detail: CaseDetail }) {
-  const [all, setAll] = useState(false);
+/** The stages that ask many: how they have answered, counted. The first that still runs is open. */
+export function Answers({ detail }: CaseProps) {
+  const stages = answersByStage(detail.tasks).filter(isMany);
+  const running = stages.find((h) => h.tasks.some(isOpen) && h.tasks.length <= unfolded);
+  return stages.map((h) => {
+    const counts = tally(h.tasks).map(([mark, n]) => `${markLabel(mark, h.tasks)} ${n} ${counter(h.tasks)}`);
+    return (
+      <Fold key={h.stage} title={h.title} summary={counts.join("，")} open={h === running}>
+        <AnswerDots of={h} />
+      </Fold>
+    );
+  });
+}
+
+/** Whether those whom the case waits for have seen their tasks, and how often they were urged. */
+export function Waiting({ detail }: CaseProps) {
   const open = detail.tasks
     .filter((t) => isOpen(t) && !t.optional)
     .sort((a, b) => Number(b.card === "red") - Number(a.card === "red") || Number(b.my) - Number(a.my));
-  const many = open.length > listed;
-  const waits = detail.waits.filter((w) => !w.closed);
-  if (open.length + waits.length === 0) {
+  if (open.length === 0 || (open.length === 1 && open[0]?.my)) {
     return null;
   }
   return (
-    <section className="panel" aria-labelledby="waiting-title">
-      <h2 id="waiting-title">现在等谁</h2>
-      {answersByStage(detail.tasks)
-        .filter((h) => isMany(h) && h.tasks.some(isOpen))
-        .map((h) => (
-          <div key={h.stage} className="waiting-dots">
-            <AnswerDots of={h} />
-          </div>
-        ))}
+    <Fold title="查看和催办" summary={sumUp(open)}>
       <ul className="waiting">
-        {(many && !all ? open.slice(0, 3) : open).map((t) => (
-          <li key={t.id}>
-            <div>
-              <HolderTag holder={t.holder} mine={t.my} acting={t.for} />
-              <p className="muted">
-                {t.title}
-                {roundNote(t)}
-                {t.sign && signs[t.sign] ? ` · ${signs[t.sign]}` : ""}
-                {t.added && added[t.added] ? ` · ${added[t.added]}` : ""}
-                {t.owner ? ` · 受 ${t.owner.user_name || t.owner.unit_name} 委派` : ""}
-                {t.state === "blocked" ? " · 等加签或受委派人先办" : ""}
-              </p>
-              {t.subject && <p>{t.subject}</p>}
-            </div>
-            <p className="muted">
-              {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "无人可办"}</span> : null}{" "}
-              {t.read_at ? `${t.read_by || "对方"} ${moment(t.read_at)} 已查看` : "尚未查看"}
-              {t.urged ? `，催办 ${t.urged} 次` : ""}
-              {t.escalated ? `，已上报 ${t.escalated}` : ""}
-            </p>
-            <DueTag {...t} left={detail.halted ? undefined : t.left} />
-          </li>
-        ))}
-        {waits.map((w) => (
-          <li key={w.wait}>
-            <div>
-              <span className="holder-name">{waitTitle(w)}</span>
-              <p className="muted">{w.until ? "到时自动往下办" : "等到以后自动往下办"}</p>
-            </div>
-            <p className="muted">{w.basis.text}</p>
-            {w.begins ? (
-              <span className="due due-none">{shortDay(w.begins)}起</span>
-            ) : (
-              <DueTag day={w.until && lastDay(w.until)} left={w.left} />
-            )}
-          </li>
+        {open.map((t) => (
+          <Holder key={t.id} task={t} detail={detail} />
         ))}
       </ul>
-      {many && (
-        <Button type="link" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "收起" : `列出全部 ${open.length} ${counter(open)}`}
-        </Button>
-      )}
-    </section>
+    </Fold>
+  );
+}
+
+function sumUp(open: Task[]): string {
+  const [only] = open;
+  if (only && open.length === 1) {
+    return describeAttention(only);
+  }
+  const read = open.filter((t) => t.read_at).length;
+  const urged = open.filter((t) => t.urged).length;
+  return `${open.length} 项待办，${read} 项已查看${urged > 0 ? `，${urged} 项催办过` : ""}`;
+}
+
+function describeAttention(t: Task): string {
+  const read = t.read_at ? `${t.read_by || "对方"} ${moment(t.read_at)} 已查看` : "尚未查看";
+  return [read, t.urged && `催办 ${t.urged} 次`, t.escalated && `已上报 ${t.escalated}`].filter(Boolean).join("，");
+}
+
+function Holder({ task: t, detail }: { task: Task; detail: CaseDetail }) {
+  return (
+    <li>
+      <div>
+        <HolderTag holder={t.holder} mine={t.my} acting={t.for} />
+        <p className="muted">
+          {t.title}
+          {roundNote(t)}
+          {t.sign && signs[t.sign] ? ` · ${signs[t.sign]}` : ""}
+          {t.added && added[t.added] ? ` · ${added[t.added]}` : ""}
+          {t.owner ? ` · 受 ${t.owner.user_name || t.owner.unit_name} 委派` : ""}
+          {t.state === "blocked" ? " · 等加签或受委派人先办" : ""}
+        </p>
+        {t.subject && <p>{t.subject}</p>}
+      </div>
+      <p className="muted">
+        {t.unmanned && <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "无人可办"}</span>}{" "}
+        {describeAttention(t)}
+      </p>
+      <DueTag {...t} left={detail.halted ? undefined : t.left} />
+    </li>
   );
 }

@@ -4,14 +4,6 @@ import { keys } from "../../api/keys";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
-/** Every day of a case that is planned from one. */
-export function useDays(number: string) {
-  return useQuery({
-    queryKey: keys.case(number, "days"),
-    queryFn: () => data(api.GET("/api/v1/cases/{number}/days", { params: { path: { number } } })),
-  });
-}
-
 /** Every paper of a case in one list. */
 export function useArchive(number: string) {
   return useQuery({
@@ -20,19 +12,11 @@ export function useArchive(number: string) {
   });
 }
 
-/** One clock with its day-by-day ledger, which the page asks for only when it is opened. */
-export function useLedger(number: string, clock: string, enabled: boolean) {
-  return useQuery({
-    queryKey: keys.case(number, `deadline:${clock}`),
-    enabled,
-    queryFn: () => data(api.GET("/api/v1/cases/{number}/deadlines/{clock}", { params: { path: { number, clock } } })),
-  });
-}
-
-export function useVerification(number: string, enabled: boolean) {
+/** Recomputes the hash chain of a case when it is fetched by hand. */
+export function useVerification(number: string) {
   return useQuery({
     queryKey: keys.case(number, "verify"),
-    enabled,
+    enabled: false,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/verify", { params: { path: { number } } })),
   });
 }

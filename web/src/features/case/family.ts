@@ -32,3 +32,17 @@ export function standingsOf(cases: Case[]): { kind: string; total: number; stand
       .sort((a, b) => ended(a) - ended(b)),
   }));
 }
+
+/** Linked cases in one line, by procedure: the result or state of a single case, and of several how many have ended. */
+export function sumUpCases(cases: Case[]): string {
+  return standingsOf(cases)
+    .map(({ kind, total, standings }) => {
+      const all = standings.flatMap((s) => s.cases);
+      const [only] = all;
+      if (only && total === 1) {
+        return `${kind}：${only.result?.replace(/。$/, "") || only.state_name}`;
+      }
+      return `${kind} ${total} 件，已结束 ${all.filter((c) => c.closed_at).length} 件`;
+    })
+    .join("；");
+}

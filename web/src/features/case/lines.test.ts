@@ -1,53 +1,87 @@
 import { expect, it } from "vitest";
 import type { EventView } from "../../api/types";
-import { linesOf, numbersOf, textOf } from "./lines";
+import { findReplaced, isMain, linesOf, stagesOf, textOf } from "./lines";
 
 const clock = { user: "", name: "系统·超时" };
-const event = (seq: number, part: Partial<EventView> = {}): EventView =>
-  ({
-    seq,
-    type: "task.reminded",
-    text: "亮黄牌：临近到期，还没有办理。",
-    at: "2026-12-17T01:00:05Z",
-    actor: clock,
-    attachments: null,
-    ...part,
-  }) as EventView;
+const actor = { user: "li", name: "李四" };
+const event = (seq: number, type: string, part: object = {}) =>
+  ({ seq, type, text: `${type}。`, at: "2026-12-17T01:00:05Z", actor: clock, data: {}, ...part }) as EventView;
+const answer = (seq: number, data: object) => event(seq, "task.answered", { actor, data });
 
-it("folds what the clock says of several people at one moment", () => {
-  const lines = linesOf([
-    event(8, { about: "听雨社区「执行进展」" }),
-    event(7, { about: "槐荫社区「执行进展」" }),
-    event(6),
-  ]);
-  expect(lines).toHaveLength(1);
-  expect(lines[0]).toMatchObject({ count: 3, about: ["听雨社区「执行进展」", "槐荫社区「执行进展」"] });
-  expect(lines.map(numbersOf)).toEqual(["记录 6 至 8"]);
+it("keeps reminders and system records out of the main lines", () => {
+  const events = [
+    event(1, "stage.entered"),
+    event(2, "task.opened"),
+    event(3, "task.opened", { data: { recused: {} } }),
+    event(4, "task.reminded"),
+    event(5, "task.urged", { actor }),
+    event(6, "task.read", { actor }),
+    answer(7, {}),
+    event(8, "case.closed"),
+  ];
+  expect(events.filter(isMain).map((e) => e.seq)).toEqual([3, 7, 8]);
 });
 
-it("keeps apart what differs", () => {
-  const person = { user: "li", name: "示例-李四" };
-  for (const other of [
-    { text: "亮红牌：已过期限，还没有办理。" },
-    { at: "2026-12-17T01:01:05Z" },
-    { actor: person },
-    { note: "意见" },
-    { type: "stage.entered" },
-  ]) {
-    expect(linesOf([event(1), event(2, other as Partial<EventView>)])).toHaveLength(2);
+it("gives one line to an act and the notices that it publishes", () => {
+  const later = { at: "2026-12-18T01:00:05Z" };
+  const lines = linesOf([answer(1, {}), event(2, "notice.posted"), event(3, "notice.posted", later)]);
+  expect(lines.map((l) => [l.event.seq, l.notices.map((n) => n.seq)])).toEqual([
+    [1, [2]],
+    [3, []],
+  ]);
+});
+
+it("folds what the clock says of several people at one moment, and nothing that differs", () => {
+  const reminded = (seq: number, part: object = {}) => event(seq, "task.reminded", { about: `社区 ${seq}`, ...part });
+  expect(linesOf([reminded(1), reminded(2)])).toMatchObject([{ count: 2, about: ["社区 1", "社区 2"] }]);
+  for (const other of [{ text: "亮红牌。" }, { at: "2026-12-17T01:02:05Z" }, { actor }, { note: "意见" }]) {
+    expect(linesOf([reminded(1), reminded(2, other)])).toHaveLength(2);
   }
-  expect(linesOf([event(1, { actor: person as never }), event(2, { actor: person as never })])).toHaveLength(2);
-  expect(numbersOf(linesOf([event(4)])[0] as never)).toBe("记录 4");
 });
 
 it("gives one line to a reminder for many, and to the start of many child cases", () => {
-  const actor = { user: "li", name: "李四" };
-  const urged = (seq: number, command: string) =>
-    event(seq, { type: "task.urged", text: `催办 ${seq}`, actor, command });
-  const opened = (seq: number) => event(seq, { type: "child.opened", text: `发起 ${seq}`, actor });
+  const urged = (seq: number, command: string) => event(seq, "task.urged", { text: `催办 ${seq}`, actor, command });
+  const opened = (seq: number) => event(seq, "child.opened", { actor });
   expect(linesOf([opened(1), opened(2), urged(3, "a"), urged(4, "a"), urged(5, "b")]).map(textOf)).toEqual([
     "李四 发起了 2 件子办件。",
     "李四 催办了 2 家。",
     "催办 5",
   ]);
+});
+
+it("marks a count that a recount or a correction has replaced, and no other ballot", () => {
+  const counted = (seq: number, ballot: number) => event(seq, "ballot.counted", { data: { ballot } });
+  expect([...findReplaced([counted(1, 1), counted(2, 1), counted(3, 2)])]).toEqual([[1, "已被重新计票代替"]]);
+  const corrected = event(3, "case.corrected", { data: { ballot: 2, since: 2 } });
+  expect([...findReplaced([counted(1, 1), counted(2, 2), corrected, counted(4, 2)])]).toEqual([[2, "已被更正代替"]]);
+});
+
+it("marks the answers and notices that a correction has replaced", () => {
+  const events = [
+    answer(1, { stage: "enter" }),
+    answer(2, { stage: "check" }),
+    answer(3, { stage: "approve" }),
+    event(4, "notice.posted", { data: { notice: "n4" } }),
+    event(5, "case.corrected", { data: { since: 1, goes_back: true } }),
+    event(6, "notice.posted", { data: { notice: "n6", corrects: "n4" } }),
+    event(7, "stage.entered", { data: { stage: "approve" } }),
+    answer(8, { stage: "approve", task: "t8" }),
+    event(9, "task.reopened", { data: { task: "t8" } }),
+  ];
+  expect(Object.fromEntries(findReplaced(events))).toEqual({
+    1: "内容已更正",
+    3: "更正后重办",
+    4: "已更正",
+    8: "已撤回",
+  });
+});
+
+it("finds the stage of an event by its payload, its task, or the stage before a notice", () => {
+  const events = [
+    answer(1, { stage: "start" }),
+    event(2, "notice.posted"),
+    event(3, "task.urged", { data: { task: "t" } }),
+    event(4, "case.copied"),
+  ];
+  expect([...stagesOf(events, [{ id: "t", stage: "open" }]).values()]).toEqual(["start", "start", "open", undefined]);
 });

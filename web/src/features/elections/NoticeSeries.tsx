@@ -4,8 +4,8 @@ import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { SeriesNotice } from "../../api/types";
 import type { CaseProps } from "../../app/feature";
+import { Fold } from "../../components/Fold";
 import { shortDay } from "../../lib/dates";
-import "../../components/notice.css";
 
 /** Lists the numbered notices of an election: those published, and the dates of those to come. */
 export default function NoticeSeries({ detail }: CaseProps) {
@@ -19,10 +19,10 @@ export default function NoticeSeries({ detail }: CaseProps) {
     return null;
   }
   return (
-    <details className="notice-set">
-      <summary>
-        全部公告：已公布 {set.filter((n) => n.notice).length} 份，还有 {set.filter((n) => !n.notice).length} 份
-      </summary>
+    <Fold
+      title="全套公告"
+      summary={`已公布 ${set.filter((n) => n.notice).length} 份，还有 ${set.filter((n) => !n.notice).length} 份`}
+    >
       <table className="plain-table">
         <thead>
           <tr>
@@ -43,7 +43,7 @@ export default function NoticeSeries({ detail }: CaseProps) {
           ))}
         </tbody>
       </table>
-    </details>
+    </Fold>
   );
 }
 

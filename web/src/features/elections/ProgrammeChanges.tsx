@@ -1,6 +1,6 @@
-import { Alert } from "antd";
 import { Link } from "react-router";
 import type { ElectionRow } from "../../api/types";
+import { Fold } from "../../components/Fold";
 import { VotingDay } from "./VotingDay";
 
 type Props = { rows: ElectionRow[]; cases: string[]; day: string | undefined };
@@ -12,21 +12,16 @@ export function ProgrammeChanges({ rows, cases, day }: Props) {
     return null;
   }
   return (
-    <Alert
-      type="warning"
-      showIcon
-      title="部署以后的变动"
-      description={
-        <ul>
-          {changed.map((r) => (
-            <li key={r.case.number}>
-              <Link to={`/elections/${encodeURIComponent(r.case.number)}`}>{r.case.title}</Link>：
-              {r.day !== day && "已改期，"}
-              <VotingDay of={r} />。{r.rulings?.map((ruling) => ruling.text).join("")}
-            </li>
-          ))}
-        </ul>
-      }
-    />
+    <Fold title="部署以后的变动" summary={`${changed.length} 个选举改期或者有了裁定`} open={changed.length <= 3}>
+      <ul>
+        {changed.map((r) => (
+          <li key={r.case.number}>
+            <Link to={`/elections/${encodeURIComponent(r.case.number)}`}>{r.case.title}</Link>：
+            {r.day !== day && "已改期，"}
+            <VotingDay of={r} />。{r.rulings?.map((ruling) => ruling.text).join("")}
+          </li>
+        ))}
+      </ul>
+    </Fold>
   );
 }

@@ -1,6 +1,6 @@
-import { Collapse } from "antd";
 import { useEffect } from "react";
 import type { CaseProps } from "../../app/feature";
+import { Fold } from "../../components/Fold";
 import { useElections } from "./api";
 import { ProgrammeChanges } from "./ProgrammeChanges";
 import { StreetPapers } from "./StreetPapers";
@@ -18,9 +18,9 @@ export default function ProgrammePapers({ detail }: CaseProps) {
   return (
     <>
       <ProgrammeChanges rows={data ?? []} cases={cases.map((c) => c.number)} day={day} />
-      <Collapse
-        items={[{ key: "papers", label: "批量打印各社区的票证和表格", children: <StreetPapers cases={cases} /> }]}
-      />
+      <Fold title="批量打印" summary="各社区的票证和表格">
+        <StreetPapers cases={cases} />
+      </Fold>
     </>
   );
 }

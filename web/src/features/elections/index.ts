@@ -21,7 +21,7 @@ export const elections: Feature = {
   menu: [{ key: "elections", to: "/elections", label: "换届" }],
   caseLinks: (detail) =>
     hasElection(detail)
-      ? [{ to: `/elections/${encodeURIComponent(detail.case.number)}`, label: "选举进度和计票", primary: true }]
+      ? [{ to: `/elections/${encodeURIComponent(detail.case.number)}`, label: "选举进度和计票" }]
       : [],
   messageLinks: ({ communities }) =>
     communities ? [{ to: renewalLink(communities), label: "发起换届工作", primary: true }] : [],

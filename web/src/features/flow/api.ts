@@ -3,9 +3,10 @@ import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 
 /** Every day of a case that is planned from one. */
-export function useDays(number: string) {
+export function useDays(number: string, enabled = true) {
   return useQuery({
     queryKey: keys.case(number, "days"),
+    enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/days", { params: { path: { number } } })),
   });
 }
@@ -16,5 +17,13 @@ export function useLedger(number: string, clock: string, enabled: boolean) {
     queryKey: keys.case(number, `deadline:${clock}`),
     enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/deadlines/{clock}", { params: { path: { number, clock } } })),
+  });
+}
+
+/** The flowchart of a case, with the path that it has taken. */
+export function useCaseGraph(number: string) {
+  return useQuery({
+    queryKey: keys.case(number, "graph"),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/graph", { params: { path: { number } } })),
   });
 }

@@ -17,7 +17,7 @@ export const polls: Feature = {
   })),
   menu: [{ key: "votes", to: "/polls", label: "表决" }],
   caseLinks: (detail) =>
-    hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板", primary: true }] : [],
+    hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板" }] : [],
   previewsNotices: hasPoll,
   slots: {
     answerBrief: { when: ({ detail }) => hasPoll(detail), Component: lazy(() => import("./VoteBrief")) },

@@ -2,6 +2,7 @@ import { lazy } from "react";
 import type { Feature } from "../../app/feature";
 import { stageDocuments } from "./documents/stages";
 import { followsEvaluation } from "./evaluation/stages";
+import { hasPlacements } from "./notices/kinds";
 
 const contractLink = (id: string) => `/contracts/${encodeURIComponent(id)}`;
 
@@ -15,14 +16,7 @@ export const purchases: Feature = {
     { path: "/contracts/:id", lazy: () => import("./contracts/ContractPage") },
   ],
   menu: [{ key: "contracts", to: "/contracts", also: "/suppliers", label: "合同" }],
-  caseLinks: ({ contract, case: c }) => {
-    if (!contract) {
-      return [];
-    }
-    return contract.id
-      ? [{ to: contractLink(contract.id), label: "合同" }]
-      : [{ to: `/contracts/new?case=${encodeURIComponent(c.number)}`, label: "登记合同" }];
-  },
+  caseLinks: ({ contract }) => (contract?.id ? [{ to: contractLink(contract.id), label: "合同" }] : []),
   messageTarget: ({ contract, kind }) => {
     if (kind === "mandate") {
       return "/suppliers";
@@ -38,8 +32,12 @@ export const purchases: Feature = {
       when: ({ me }) => me.posts.some((p) => ["street.head", "street.office", "government.office"].includes(p.role)),
       Component: lazy(() => import("./contracts/DeskReviews")),
     },
+    caseTodos: {
+      when: ({ detail }) => hasPlacements(detail) || Boolean(detail.contract),
+      Component: lazy(() => import("./CaseTodos")),
+    },
     caseNotices: {
-      when: ({ detail }) => detail.notices.length > 0 && /^(purchase|grant)(-|$)/.test(detail.case.kind),
+      when: ({ detail }) => hasPlacements(detail),
       Component: lazy(() => import("./notices/Placements")),
     },
     answerBrief: {

@@ -1,5 +1,6 @@
 import type { CaseProps } from "../../../app/feature";
 import { CorrectLink } from "../../../components/CorrectLink";
+import { Fold } from "../../../components/Fold";
 import { useEvaluation } from "./api";
 import { History } from "./History";
 import { MarksGrid } from "./MarksGrid";
@@ -22,31 +23,34 @@ export default function EvaluationPanel({ detail }: CaseProps) {
     ...(m.replaced ? [`${m.name}已更换，打的分不算：${m.replaced}`] : []),
     ...(m.reissued ? [`${m.name}打分以后，经办人重新发出过链接：${m.reissued}`] : []),
   ]);
+  const first = standings.bidders.filter((b) => b.rank === 1).map((b) => b.label);
+  const summary = `${standings.bidders.length} 家参加，${first.length > 0 ? `第一名 ${first.join("、")}` : "没有排名"}`;
   return (
-    <section className="panel panel-pad eval" aria-label="评审结果">
-      <h2>评审结果</h2>
-      <StandingsTable of={standings} call={detail.case.kind === "grant"} />
-      {signs.map((s) => (
-        <p key={s.key} className="eval-note">
-          {s.text}。评审人员{s.decision === "colluded" ? "认定串通" : "认定不构成串通"}：{s.reason}
-        </p>
-      ))}
-      {notes.map((note) => (
-        <p key={note} className="eval-note">
-          {note}
-        </p>
-      ))}
-      {rows.length > 0 && (
-        <details>
-          <summary>各人打的分</summary>
-          <MarksGrid criteria={standings.criteria} rows={rows} />
-          <p className="muted">
-            分数录错了？
-            <CorrectLink number={detail.case.number} field="sheets" title="评分表" />
+    <Fold title="评审结果" summary={summary}>
+      <div className="eval">
+        <StandingsTable of={standings} call={detail.case.kind === "grant"} />
+        {signs.map((s) => (
+          <p key={s.key} className="eval-note">
+            {s.text}。评审人员{s.decision === "colluded" ? "认定串通" : "认定不构成串通"}：{s.reason}
           </p>
-        </details>
-      )}
-      <History members={members} />
-    </section>
+        ))}
+        {notes.map((note) => (
+          <p key={note} className="eval-note">
+            {note}
+          </p>
+        ))}
+        {rows.length > 0 && (
+          <details>
+            <summary>各人打的分</summary>
+            <MarksGrid criteria={standings.criteria} rows={rows} />
+            <p className="muted">
+              分数录错了？
+              <CorrectLink number={detail.case.number} field="sheets" title="评分表" />
+            </p>
+          </details>
+        )}
+        <History members={members} />
+      </div>
+    </Fold>
   );
 }

@@ -1,7 +1,9 @@
 import { Alert, App, Button } from "antd";
 import { useState } from "react";
+import { useSearchParams } from "react-router";
 import type { PlacedNotice } from "../../../api/types";
 import type { CaseProps } from "../../../app/feature";
+import { Fold } from "../../../components/Fold";
 import { withBase } from "../../../lib/base";
 import { copied } from "../../../lib/clipboard";
 import { longDay, moment } from "../../../lib/dates";
@@ -14,20 +16,23 @@ import "./placements.css";
 export default function Placements({ detail }: CaseProps) {
   const { number } = detail.case;
   const { data } = usePlacements(number);
+  const [search] = useSearchParams();
   const [editing, setEditing] = useState<PlacedNotice>();
   if (!data || data.notices.length === 0) {
     return null;
   }
+  const lacking = data.notices.filter((n) => n.required && !n.current).length;
+  const placed = data.notices.filter((n) => n.current).length;
+  const summary = `已登记 ${placed} 份${lacking > 0 ? `，${lacking} 份还没有登记` : ""}`;
   return (
-    <section className="placements" aria-labelledby="placements-title">
-      <h3 id="placements-title">对外发布</h3>
+    <Fold title="对外发布" summary={summary} open={search.get("tab") === "notices"}>
       <p className="muted">
         公告已在<a href={withBase(`/gys/cg/${encodeURIComponent(number)}`)}>供应商网页</a>上公开。
         {data.notices.some((n) => n.required) &&
           "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
       </p>
       {data.no_address && data.notices.some((n) => n.copy.includes("/gys/cg/")) && <NoAddressAlert />}
-      <ul>
+      <ul className="placements">
         {[...data.notices].reverse().map((n) => (
           <Row key={n.id} notice={n} onEdit={data.may ? () => setEditing(n) : undefined} />
         ))}
@@ -41,7 +46,7 @@ export default function Placements({ detail }: CaseProps) {
           onClose={() => setEditing(undefined)}
         />
       )}
-    </section>
+    </Fold>
   );
 }
 

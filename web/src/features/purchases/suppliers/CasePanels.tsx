@@ -1,6 +1,6 @@
 import type { CaseProps } from "../../../app/feature";
 import EvaluationPanel from "../evaluation/EvaluationPanel";
-import { PlacementAlerts } from "../notices/PlacementAlerts";
+import { LatePlacements } from "../notices/LatePlacements";
 import { FinalPrices } from "./FinalPrices";
 import { Letters } from "./Letters";
 import { Lots } from "./Lots";
@@ -10,7 +10,7 @@ import { Offers } from "./Offers";
 export default function CasePanels({ detail }: CaseProps) {
   return (
     <>
-      <PlacementAlerts number={detail.case.number} />
+      <LatePlacements number={detail.case.number} />
       <Lots number={detail.case.number} />
       <Letters number={detail.case.number} />
       <FinalPrices detail={detail} />

@@ -2,6 +2,7 @@ import { App, Button } from "antd";
 import { Link, useNavigate } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { CaseDetail, FinalPriceEntry } from "../../../api/types";
+import { Fold } from "../../../components/Fold";
 import { useAct } from "../../../components/useAct";
 import { endMoment, moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
@@ -28,13 +29,13 @@ export function FinalPrices({ detail }: { detail: CaseDetail }) {
   }
   const last = rounds.at(-1);
   const again = last?.state === "sealed" ? "更改时间或录入书面报价" : "再征集一轮";
+  const summary = last ? `第 ${last.round} 轮${last.state === "sealed" ? "还没有开启" : "已经开启"}` : "还没有征集";
   return (
-    <section className="panel" aria-labelledby="finals-title">
-      <h2 id="finals-title">供应商的最后报价</h2>
-      {!last && <p className="offers-note">磋商、谈判结束以后，请合格的供应商自己在网上提交，报价会带到评审报告。</p>}
+    <Fold title="最后报价" summary={summary} open={!last}>
+      {!last && <p>磋商、谈判结束以后，请合格的供应商自己在网上提交，报价会带到评审报告。</p>}
       {rounds.map((r) => (
         <div key={r.round}>
-          <p className="offers-note">
+          <p>
             第 {r.round} 轮，{endMoment(r.until)} 截止。
             {r.state === "sealed" ? "到时间或者各家都提交以后才开启，在此以前谁也看不到。" : "已经开启。"}
           </p>
@@ -57,7 +58,7 @@ export function FinalPrices({ detail }: { detail: CaseDetail }) {
         </div>
       ))}
       {evaluating && <Call detail={detail} label={last ? again : "征集最后报价"} />}
-    </section>
+    </Fold>
   );
 }
 
@@ -70,7 +71,7 @@ function Call({ detail, label }: { detail: CaseDetail; label: string }) {
   const offer = detail.actions.find((a) => a.action === "amend" && a.stage === stage && a.allowed);
   if (detail.tasks.some((t) => t.id === openTaskOf(detail, stage) && t.my)) {
     return (
-      <p className="offers-note">
+      <p>
         <Link to={form}>继续填写最后报价的通知</Link>
       </p>
     );
@@ -84,7 +85,7 @@ function Call({ detail, label }: { detail: CaseDetail; label: string }) {
       { onSuccess: () => void navigate(form), onError: (error) => void message.warning(errorMessage(error), 6) },
     );
   return (
-    <p className="offers-note">
+    <p>
       <Button loading={act.isPending} onClick={start}>
         {label}
       </Button>

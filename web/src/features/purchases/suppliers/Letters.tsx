@@ -2,43 +2,60 @@ import { Alert, App, Button } from "antd";
 import { Link } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { SupplierLetter } from "../../../api/types";
+import { Fold } from "../../../components/Fold";
+import { Todo } from "../../../components/Todo";
 import { moment } from "../../../lib/dates";
 import { useLetters, useRegister } from "./api";
 import "./suppliers.css";
 
-/**
- * Lists suppliers' questions and challenges on a purchase. A letter is filed as a case on arrival; the button files one
- * that was not.
- */
+/** Lists suppliers' questions and challenges on a purchase. A letter is filed as a case on arrival, or else from UnfiledLetters. */
 export function Letters({ number, round }: { number: string; round?: number }) {
   const { data = [] } = useLetters(number);
-  const letters = data.filter((l) => !round || l.round === round);
+  // On the page of the purchase, a letter that has become a case is listed among its child cases, unless there is a doubt about it.
+  const letters = data.filter((l) => (round ? l.round === round : !l.case || l.notes?.length));
   if (letters.length === 0) {
     return null;
   }
+  const questions = letters.filter((l) => l.question).length;
+  const unfiled = letters.filter((l) => !l.here && !l.case).length;
+  const counts = [
+    questions > 0 && `询问 ${questions} 件`,
+    letters.length > questions && `质疑 ${letters.length - questions} 件`,
+    unfiled > 0 && `${unfiled} 件还没有登记`,
+  ];
   return (
-    <section className="panel" aria-labelledby="letters-title">
-      <h2 id="letters-title">供应商的来函</h2>
+    <Fold title="供应商的来函" summary={counts.filter(Boolean).join("，")} open={Boolean(round)}>
       <ul className="offers">
         {letters.map((l) => (
-          <Letter key={l.id} number={number} of={l} />
+          <Letter key={l.id} of={l} />
         ))}
       </ul>
-    </section>
+    </Fold>
   );
 }
 
-function Letter({ number, of: l }: { number: string; of: SupplierLetter }) {
+/** The letters that the user has yet to file as cases. */
+export function UnfiledLetters({ number }: { number: string }) {
   const { message } = App.useApp();
   const register = useRegister(number);
-  const submit = async () => {
-    try {
-      await register.mutateAsync(l.id);
-      message.success("已登记，期限从收到的第二天起算");
-    } catch (error) {
-      message.error(errorMessage(error));
-    }
-  };
+  const { data = [] } = useLetters(number);
+  const submit = (letter: string) =>
+    register.mutateAsync(letter).then(
+      () => message.success("已登记，期限从收到的第二天起算"),
+      (error) => message.error(errorMessage(error)),
+    );
+  return data
+    .filter((l) => l.may && !l.here && !l.case)
+    .map((l) => (
+      <Todo key={l.id} title="登记供应商的来函" note={`${l.supplier}，${moment(l.at)} 收到`}>
+        <Button loading={register.isPending} onClick={() => void submit(l.id)}>
+          {l.question ? "登记询问" : "登记质疑"}
+        </Button>
+      </Todo>
+    ));
+}
+
+function Letter({ of: l }: { of: SupplierLetter }) {
   return (
     <li>
       <p>
@@ -57,12 +74,6 @@ function Letter({ number, of: l }: { number: string; of: SupplierLetter }) {
         <p>
           办件：<Link to={`/cases/${encodeURIComponent(l.case)}`}>{l.case}</Link>
         </p>
-      ) : l.may ? (
-        <div className="row">
-          <Button type="primary" loading={register.isPending} onClick={submit}>
-            {l.question ? "登记询问" : "登记质疑"}
-          </Button>
-        </div>
       ) : (
         <p className="muted">还没有登记</p>
       )}

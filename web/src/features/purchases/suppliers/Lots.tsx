@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { api, data } from "../../../api/client";
 import { keys } from "../../../api/keys";
+import { Fold } from "../../../components/Fold";
 import { formatYuan } from "../../../lib/money";
 import "./lots.css";
 
@@ -18,8 +19,7 @@ export function Lots({ number }: { number: string }) {
   }
   const begun = lots.some((lot) => lot.case);
   return (
-    <section className="panel" aria-labelledby="lots-title">
-      <h2 id="lots-title">采购包</h2>
+    <Fold title="采购包" summary={`${lots.length} 个包：${lots.map((lot) => lot.title).join("、")}`}>
       <p className="muted">
         {begun ? "开标、评审、签约和验收在各包自己的办件里办理。" : "发布采购公告以后，每个包另立一个办件。"}
       </p>
@@ -55,6 +55,6 @@ export function Lots({ number }: { number: string }) {
           })}
         </tbody>
       </table>
-    </section>
+    </Fold>
   );
 }

@@ -1,7 +1,8 @@
 import { Link } from "react-router";
 import { useMe } from "../../../app/session";
+import { Fold } from "../../../components/Fold";
 import { withBase } from "../../../lib/base";
-import { endMoment, moment } from "../../../lib/dates";
+import { moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { useOffers } from "./api";
 import { TrustTag } from "./TrustTag";
@@ -19,18 +20,14 @@ export function Offers({ number, round }: { number: string; round?: number }) {
     return round ? (
       <p className="muted">没有开启就终止了，递交的内容仍然加密。</p>
     ) : (
-      <Rounds here={here} of={data.rounds} />
+      <Fold title="以前的征集" summary={<Rounds here={here} of={data.rounds} />} />
     );
   }
+  if (data.state === "sealed" && data.rounds === 1) {
+    return <Fold title="网上递交的文件" summary={sumUp(data)} />;
+  }
   return (
-    <section className="panel" aria-labelledby={`offers-${data.round}`}>
-      <h2 id={`offers-${data.round}`}>网上递交的文件</h2>
-      {data.state === "sealed" && (
-        <p className="offers-note">
-          {endMoment(data.until)} 截止，届时才能开启。在此以前，谁也看不到有哪些供应商、递交了多少份。
-        </p>
-      )}
-      {data.state === "open" && data.offers.length === 0 && <p className="offers-note">没有人在网上递交。</p>}
+    <Fold title="网上递交的文件" summary={sumUp(data)} open={Boolean(round)}>
       <ul className="offers">
         {data.offers.map((o, n) => (
           <li key={o.print}>
@@ -88,7 +85,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
         ))}
       </ul>
       {data.resets && (
-        <div className="offers-note">
+        <div>
           <strong>截止以前重设过密码的</strong>
           <ul>
             {data.resets.map((r) => (
@@ -101,7 +98,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
         </div>
       )}
       {data.former && (
-        <details className="offers-note">
+        <details>
           <summary>截止以前被代替、撤回的 {data.former.length} 份</summary>
           <ul>
             {data.former.map((f) => (
@@ -115,20 +112,24 @@ export function Offers({ number, round }: { number: string; round?: number }) {
         </details>
       )}
       {!round && (
-        <p className="offers-note">
+        <p className="row">
           {me.may.buy && data.state === "open" && <Link to="/suppliers">核实供应商</Link>}
           {data.rounds > 1 && <Rounds here={here} of={data.rounds} />}
         </p>
       )}
-    </section>
+    </Fold>
   );
+}
+
+function sumUp({ state, offers }: NonNullable<ReturnType<typeof useOffers>["data"]>): string {
+  if (state === "sealed") {
+    return "截止以后才能开启，现在谁也看不到有哪些供应商、多少份";
+  }
+  const prices = offers.map((o) => `${o.supplier} ${formatYuan(o.fen)} 元`);
+  return offers.length > 0 ? `${offers.length} 份：${prices.join("，")}` : "没有人在网上递交";
 }
 
 /** Leads to what was handed in before the purchase began anew. */
 function Rounds({ here, of }: { here: string; of: number }) {
-  return (
-    <Link to={`${here}/rounds`} className="offers-rounds">
-      各次征集的响应文件和来函（{of} 次）
-    </Link>
-  );
+  return <Link to={`${here}/rounds`}>各次征集的响应文件和来函（{of} 次）</Link>;
 }

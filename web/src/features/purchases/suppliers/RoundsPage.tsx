@@ -19,7 +19,7 @@ export function Component() {
       <Loaded query={last} rows={6}>
         {({ rounds }) =>
           Array.from({ length: rounds }, (_, i) => rounds - i).map((n) => (
-            <section key={n} className="stack" aria-label={`第 ${n} 次征集`}>
+            <section key={n} className="panel panel-pad stack" aria-label={`第 ${n} 次征集`}>
               <h2>第 {n} 次征集</h2>
               <Offers number={number} round={n} />
               <Letters number={number} round={n} />

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Task } from "../../api/types";
-import { answersByStage, notableAnswers, tally } from "../../lib/answers";
+import type { Task } from "../api/types";
+import { answersByStage, notableAnswers, tally } from "./answers";
 
 describe("who has answered", () => {
   const task = (seq: number, unit: string, more: Partial<Task>) =>

@@ -1,0 +1,24 @@
+import type { ReactNode } from "react";
+
+interface Props {
+  title: string;
+  tag?: ReactNode;
+  note?: ReactNode;
+  /** The button that does it. */
+  children?: ReactNode;
+}
+
+/** One thing that the user has to do in a case: an item of the list 您要办的. */
+export function Todo({ title, tag, note, children }: Props) {
+  return (
+    <li className="todo">
+      <div>
+        <p>
+          <strong>{title}</strong> {tag}
+        </p>
+        {note && <p className="todo-note">{note}</p>}
+      </div>
+      {children}
+    </li>
+  );
+}

@@ -1,0 +1,76 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import type { CaseDetail } from "../../api/types";
+import type { CaseProps } from "../../app/feature";
+import { Slot } from "../../app/Slot";
+import { Fold } from "../../components/Fold";
+import { shortDay } from "../../lib/dates";
+import { CaseObjections } from "../act/CaseObjections";
+import { useCorrections } from "../correct/api";
+import { PendingCorrection } from "../correct/PendingCorrection";
+import { SimilarCases } from "../lists/SimilarCases";
+import { FormDetails } from "./FormDetails";
+import { LinkedCases } from "./LinkedCases";
+import { NextSteps } from "./NextSteps";
+import { Receipt } from "./Receipt";
+import { Answers, Waiting } from "./Waiting";
+
+/** What comes next and what was filed. Everything else is one line with its result, which opens. */
+export function DetailsTab({ detail, unfolded }: { detail: CaseDetail; unfolded: boolean }) {
+  return (
+    <div className="case-details">
+      <SimilarCases detail={detail} />
+      {detail.case.correction && <Correction detail={detail} />}
+      <NextSteps detail={detail} />
+      <FormDetails detail={detail} unfolded={unfolded} />
+      <Receipt number={detail.case.number} />
+      <Answers detail={detail} />
+      <Objections detail={detail} />
+      <Slot name="casePanels" props={{ detail }} />
+      <LinkedCases detail={detail} />
+      <Waiting detail={detail} />
+    </div>
+  );
+}
+
+/** The correction that waits for its confirmation. One of many values is folded. */
+function Correction({ detail }: CaseProps) {
+  const { number, correction } = detail.case;
+  const changes = useCorrections(number).data?.pending?.changes ?? [];
+  const isLong = changes.length > 4 || changes.some((c) => c.was.length + c.now.length > 200);
+  const whole = <PendingCorrection detail={detail} />;
+  return isLong ? (
+    <Fold title="等待确认" summary={`更正${correction?.titles.join("、")}，共 ${changes.length} 处`}>
+      {whole}
+    </Fold>
+  ) : (
+    whole
+  );
+}
+
+/** The objections to the notices of a defined procedure, counted. */
+function Objections({ detail }: CaseProps) {
+  const { number } = detail.case;
+  const last = detail.notices.filter((n) => n.objections && n.public_page).at(-1);
+  const { data: found } = useQuery({
+    queryKey: keys.case(number, "objections"),
+    enabled: !detail.procedure.board && Boolean(last),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/objections", { params: { path: { number } } })),
+  });
+  const items = found?.items ?? [];
+  if (items.length === 0 && !found?.notice) {
+    return null;
+  }
+  const counts = [
+    items.length > 0 ? `${items.length} 条` : "还没有",
+    items.some((o) => !o.answered) && `${items.filter((o) => !o.answered).length} 条没有答复`,
+    items.some((o) => o.upheld) && `${items.filter((o) => o.upheld).length} 条成立`,
+    found?.notice && `${shortDay(last?.objections)}前可以提出、登记`,
+  ];
+  return (
+    <Fold title="公示的异议" summary={counts.filter(Boolean).join("，")}>
+      <CaseObjections detail={detail} />
+    </Fold>
+  );
+}

@@ -1,0 +1,129 @@
+import type { ReactNode } from "react";
+import { Link } from "react-router";
+import type { CaseDetail } from "../../api/types";
+import type { CaseProps } from "../../app/feature";
+import { Slot } from "../../app/Slot";
+import { useDocuments } from "../../components/documents/api";
+import { DocumentButtons, DownloadButton } from "../../components/documents/DocumentButtons";
+import { Fold } from "../../components/Fold";
+import { Loaded } from "../../components/Loaded";
+import { withBase } from "../../lib/base";
+import { dayOf, shortDay } from "../../lib/dates";
+import { NoticeState } from "../notices/NoticeState";
+import { useArchive } from "./api";
+import { ExportArchive } from "./ExportArchive";
+import { chooseOpenGroups, dividePapers, type Paper } from "./files";
+
+interface Group {
+  /** The value of `?tab=` that opens it. */
+  key: string;
+  title: string;
+  names: string[];
+  rows: ReactNode;
+}
+
+/** Every paper of the case in one list, by group. `part` names the group to open in any case. */
+export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | null }) {
+  const { number } = detail.case;
+  const archive = useArchive(number);
+  const documents = useDocuments([number]);
+  const children = detail.family?.children.map((c) => c.number) ?? [];
+  const { own, inChildren } = dividePapers(archive.data ?? [], number, children);
+  const generated = documents.data?.filter((d) => d.kind !== "notice") ?? [];
+  const made = generated.filter((d) => d.at);
+  const coming = detail.case.closed_at ? [] : generated.filter((d) => !d.at);
+  const notices = [...detail.notices].reverse();
+  const groups: Group[] = [
+    {
+      key: "documents",
+      title: "文书",
+      names: made.map((d) => d.title),
+      rows: made.map((d) => (
+        <Row key={`${d.kind} ${d.id}`} name={d.title} at={d.at}>
+          <DocumentButtons kind={d.kind} cases={[number]} id={d.id} />
+        </Row>
+      )),
+    },
+    {
+      key: "notices",
+      title: "公告",
+      names: notices.map((n) => n.title.replace(`${detail.case.title}：`, "")),
+      rows: <Notices detail={detail} />,
+    },
+    { key: "archive", title: "附件", names: own.map((p) => p.name), rows: own.map(paperRow) },
+    { key: "children", title: "子办件的文件", names: inChildren.map((p) => p.name), rows: inChildren.map(paperRow) },
+  ].filter((group) => group.names.length > 0);
+  const fitting = chooseOpenGroups(groups.map((group) => group.names.length));
+  return (
+    <div className="case-details case-files">
+      <Loaded query={documents.data ? archive : documents} rows={6}>
+        {() =>
+          groups.map(({ key, title, names, rows }, i) => (
+            <Fold
+              key={key}
+              title={title}
+              summary={fitting[i] ? `${names.length} 份` : `${names.length} 份：${[...new Set(names)].join("、")}`}
+              open={fitting[i] || key === part}
+            >
+              <ul>{rows}</ul>
+            </Fold>
+          ))
+        }
+      </Loaded>
+      <Slot name="caseNotices" props={{ detail }} />
+      {coming.length > 0 && (
+        <Fold title="还没有的文书" summary={coming.map((d) => d.title).join("、")}>
+          <ul>
+            {coming.map((d) => (
+              <Row
+                key={`${d.kind} ${d.title}`}
+                name={d.title}
+                note={d.used ? "已经用过，不再打印" : `要等到：${d.waits_for}`}
+              />
+            ))}
+          </ul>
+        </Fold>
+      )}
+      <Fold title="整份档案" summary="导出为一个带签名的文件，不联网也能核验" open={part === "archive"}>
+        <ExportArchive number={number} />
+      </Fold>
+    </div>
+  );
+}
+
+function Row({ name, note, at, children }: { name: ReactNode; note?: string; at?: string; children?: ReactNode }) {
+  return (
+    <li className="paper-row">
+      <span className="paper-name">{name}</span>
+      {note && (
+        <span className="muted paper-note" title={note}>
+          {note}
+        </span>
+      )}
+      {at && <span className="muted num">{shortDay(dayOf(at))}</span>}
+      {children}
+    </li>
+  );
+}
+
+function paperRow(p: Paper) {
+  const name = p.file ? <a href={withBase(p.link)}>{p.name}</a> : <Link to={p.link}>{p.name}</Link>;
+  return <Row key={`${p.link}${p.at}${p.what}`} name={name} at={p.at} note={p.what} />;
+}
+
+/** What the case has published, the newest first. */
+function Notices({ detail }: CaseProps) {
+  const { notices, case: c } = detail;
+  return notices
+    .map((n, i) => (
+      <li key={n.id} className="paper-row notice">
+        <span className="paper-name">
+          <Link to={`/notices/${encodeURIComponent(n.id)}`}>{n.title.replace(`${c.title}：`, "")}</Link>{" "}
+          {notices.slice(0, i).some((o) => o.title === n.title) && <span className="tag tag-yellow">再次公示</span>}
+        </span>
+        <NoticeState notice={n} />
+        <DownloadButton kind="notice" cases={[c.number]} id={n.id.slice(c.number.length + 1)} />
+      </li>
+    ))
+    .reverse();
+}

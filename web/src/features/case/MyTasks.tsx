@@ -1,0 +1,125 @@
+import { Button } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import type { ActionOffer, CaseDetail, Task } from "../../api/types";
+import { Slot } from "../../app/Slot";
+import { ActingTag } from "../../components/Tags";
+import { Todo } from "../../components/Todo";
+import { isOpen } from "../../lib/answers";
+import { answersOf } from "../act/actions";
+
+interface Props {
+  detail: CaseDetail;
+  onAct: (offers: ActionOffer[]) => void;
+}
+
+/** Of more tasks than this, the rest are listed on request. */
+const listed = 4;
+
+/** What the user has to do in the case and in its child cases, and the steps that he may take if they are needed. */
+export function MyTasks({ detail, onAct }: Props) {
+  const [all, setAll] = useState(false);
+  const mine = detail.tasks.filter((t) => t.my && isOpen(t));
+  // An amendment that has been opened is optional for the case, but its holder has to finish it.
+  const isOffer = (t: Task) => t.optional && !detail.actions.some((a) => a.action === "amend" && a.stage === t.stage);
+  const optional = mine.filter((t) => isOffer(t) && answersOf(detail.actions, t.id).some((a) => a.allowed));
+  const inChildren = (detail.child_tasks ?? []).map((row) => row.task).filter((t) => !t.optional);
+  const due = [...mine.filter((t) => !isOffer(t)), ...inChildren];
+  return (
+    <section className="panel panel-pad actions" aria-labelledby="actions-title">
+      <h2 id="actions-title">您要办的</h2>
+      <ul>
+        {(all ? due : due.slice(0, listed)).map((task, i) =>
+          task.case === detail.case.number ? (
+            <OwnTask key={task.id} task={task} isFirst={i === 0} detail={detail} onAct={onAct} />
+          ) : (
+            <ChildTask key={task.id} task={task} isFirst={i === 0} />
+          ),
+        )}
+        {!all && due.length > listed && (
+          <li className="todo">
+            <button type="button" className="link-button" onClick={() => setAll(true)}>
+              还有 {due.length - listed} 项
+            </button>
+          </li>
+        )}
+        <Slot name="caseTodos" props={{ detail }} />
+        {optional.length > 0 && (
+          <li className="todo todo-optional">
+            <span className="muted">需要时</span>
+            {optional.map((task) => (
+              <button
+                key={task.id}
+                type="button"
+                className="link-button"
+                aria-label={`办理：${task.title}`}
+                onClick={() => onAct(answersOf(detail.actions, task.id))}
+              >
+                {task.title}
+              </button>
+            ))}
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+interface TaskProps {
+  task: Task;
+  /** Its button is the page's filled one. */
+  isFirst: boolean;
+}
+
+function OwnTask({ task, isFirst, detail, onAct }: Props & TaskProps) {
+  const answers = answersOf(detail.actions, task.id);
+  const decidable = answers.some((a) => a.allowed);
+  const first = answers.find((a) => a.first)?.first;
+  const note = decidable ? task.subject : answers[0]?.why_not;
+  return (
+    <Todo title={task.title} tag={<Tags task={task} />} note={note}>
+      {first && (
+        <Link to={first.link}>
+          <Button type={isFirst ? "primary" : "default"} tabIndex={-1}>
+            {first.label}
+          </Button>
+        </Link>
+      )}
+      {decidable && (
+        <Button
+          type={isFirst && !first ? "primary" : "default"}
+          aria-label={`办理：${task.does || task.title}`}
+          onClick={() => onAct(answers)}
+        >
+          办理
+        </Button>
+      )}
+    </Todo>
+  );
+}
+
+function ChildTask({ task, isFirst }: TaskProps) {
+  const to = `/cases/${encodeURIComponent(task.case)}?${new URLSearchParams({ act: task.id })}`;
+  return (
+    <Todo title={task.title} tag={<Tags task={task} />} note={task.case_title}>
+      <Link to={to}>
+        <Button type={isFirst ? "primary" : "default"} tabIndex={-1} aria-label={`去办理：${task.title}`}>
+          去办理
+        </Button>
+      </Link>
+    </Todo>
+  );
+}
+
+const cards: Record<string, string> = { yellow: "黄牌", red: "红牌" };
+
+/** The time that is left, in the colour of the task's card, and on whose behalf the user acts. */
+function Tags({ task }: { task: Task }) {
+  const words = [cards[task.card ?? ""], task.left?.text].filter(Boolean).join(" · ");
+  return (
+    <>
+      {words && <span className={`tag tag-${task.card || "grey"}`}>{words}</span>}{" "}
+      {task.for && <ActingTag who={task.for} />}
+    </>
+  );
+}

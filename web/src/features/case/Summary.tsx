@@ -1,0 +1,37 @@
+import type { CaseDetail } from "../../api/types";
+import { CorrectedTag } from "../../components/Corrections";
+import { Sentence } from "../../components/Sentence";
+import { StageBar } from "./StageBar";
+
+/** The top of a case's page: what it is about, who is awaited until when or how it has ended, and how far it is. */
+export function Summary({ detail }: { detail: CaseDetail }) {
+  const { matter, filing } = detail;
+  const facts = matter.facts.filter((fact) => fact.text !== detail.case.title);
+  return (
+    <section className="panel case-summary" aria-label="概要">
+      <div className="matter">
+        {matter.line && (
+          <p className="matter-line">
+            {matter.line}
+            {matter.line_field && <CorrectedTag filing={filing} fields={[matter.line_field]} />}
+          </p>
+        )}
+        <dl className="matter-facts">
+          {facts.map((fact) => (
+            <div key={fact.title}>
+              <dt>
+                {fact.title}
+                <CorrectedTag filing={filing} fields={fact.fields ?? []} />
+              </dt>
+              <dd>{fact.text}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+      <div className="case-standing">
+        <Sentence of={detail.sentence} large />
+        <StageBar detail={detail} />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,44 @@
+import { Button } from "antd";
+import { Link } from "react-router";
+import type { CaseProps } from "../../app/feature";
+import { Todo } from "../../components/Todo";
+import { usePlacements } from "./notices/api";
+import { hasPlacements } from "./notices/kinds";
+import { UnfiledLetters } from "./suppliers/Letters";
+
+/** What the buyer has to do in a purchase beside its tasks: register the contract, and say where the notices appeared. */
+export default function CaseTodos({ detail }: CaseProps) {
+  const { number } = detail.case;
+  return (
+    <>
+      {detail.contract && !detail.contract.id && (
+        <Todo title="登记合同" note="登记以后，在合同里验收、付款">
+          <Link to={`/contracts/new?case=${encodeURIComponent(number)}`}>
+            <Button tabIndex={-1} aria-label="登记合同">
+              登记
+            </Button>
+          </Link>
+        </Todo>
+      )}
+      {detail.procedure.tenders && <UnfiledLetters number={number} />}
+      {hasPlacements(detail) && <LackingPlacements number={number} />}
+    </>
+  );
+}
+
+function LackingPlacements({ number }: { number: string }) {
+  const { data } = usePlacements(number);
+  const lacking = data?.may ? data.notices.filter((n) => n.required && !n.current) : [];
+  if (lacking.length === 0) {
+    return null;
+  }
+  return (
+    <Todo title="登记公告的发布情况" note={`${lacking.length} 份公告还没有登记`}>
+      <Link to="?tab=notices" replace preventScrollReset>
+        <Button tabIndex={-1} aria-label="登记公告的发布情况">
+          登记
+        </Button>
+      </Link>
+    </Todo>
+  );
+}

@@ -125,6 +125,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Matter, err = s.describeMatter(ctx, m, d.Filing.Form); err != nil {
 		return nil, err
 	}
+	if err := s.addBriefs(ctx, m, &d, func(t TaskView) bool { return t.My }); err != nil {
+		return nil, err
+	}
 	d.ChildTasks, err = s.listChildTasks(ctx, d.Family)
 	return &d, err
 }

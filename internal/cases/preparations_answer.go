@@ -88,6 +88,9 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
+	if err := s.addBriefs(ctx, m, d, func(v TaskView) bool { return v.ID == task }); err != nil {
+		return nil, err
+	}
 	if m, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
 		return nil, err
 	}
@@ -143,6 +146,9 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	p := record.Preparation{ID: preparationID(task), Unit: t.Holder.Unit, Role: t.Holder.Role, Kind: t.Kind, Case: t.Case, Task: task,
 		Title:   t.CaseTitle + "：" + t.Title,
 		Content: record.PreparedContent{Answer: b.Answer, Opinion: b.Opinion, Files: b.Files, ReturnTo: b.ReturnTo, Mode: b.Mode, Disputed: b.Disputed}}
+	if b.Happened != nil {
+		p.Content.HappenedOn, p.Content.LateReason = b.Happened.Day, b.Happened.Reason
+	}
 	sent := b.Form
 	if b.Form, p.Content.Hidden, err = s.restoreHiddenFields(ctx, m, t, sent); err != nil {
 		return nil, err

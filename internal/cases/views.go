@@ -42,6 +42,8 @@ type TaskView struct {
 	Values      map[string]any      `json:"values,omitempty" doc:"of the session's open task for one unit or period: what has been entered for that"`
 	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
 	Preparation *PreparationView    `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
+	Brief       *procedure.Brief    `json:"brief,omitempty" doc:"what the decision needs; of the session's open tasks, on the page of a case only"`
+	Changes     []FormChange        `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`
 }
 
 // Asked is who sent a task to its holder and with what message: the question of a 加签, or the reason for a return.
@@ -103,6 +105,7 @@ type ActionView struct {
 	Stage   string           `json:"stage,omitempty" doc:"the amendment that it opens"`
 	Answer  procedure.Answer `json:"answer,omitempty"`
 	Label   string           `json:"label"`
+	Button  string           `json:"button,omitempty" doc:"the label with its consequence, if the label alone names none: 同意，转入会审"`
 	Main    bool             `json:"main"`
 	Danger  bool             `json:"danger"`
 	Allowed bool             `json:"allowed"`

@@ -39,15 +39,17 @@ type Preparation struct {
 
 // PreparedContent is what an assistant has entered.
 type PreparedContent struct {
-	Form     json.RawMessage      `json:"form,omitempty"`
-	Files    []string             `json:"files,omitempty"`
-	Papers   []string             `json:"papers,omitempty" doc:"the files that fields of the form list"`
-	Answer   procedure.Answer     `json:"answer,omitempty"`
-	Opinion  string               `json:"opinion,omitempty"`
-	Target   *procedure.Holder    `json:"target,omitempty"`
-	AlsoTo   []procedure.Holder   `json:"also_to,omitempty"`
-	ReturnTo string               `json:"return_to,omitempty"`
-	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
-	Disputed []string             `json:"disputed,omitempty"`
-	Hidden   []string             `json:"hidden,omitempty" doc:"fields of the form that the assistant could not read"`
+	Form       json.RawMessage      `json:"form,omitempty"`
+	Files      []string             `json:"files,omitempty"`
+	Papers     []string             `json:"papers,omitempty" doc:"the files that fields of the form list"`
+	Answer     procedure.Answer     `json:"answer,omitempty"`
+	Opinion    string               `json:"opinion,omitempty"`
+	Target     *procedure.Holder    `json:"target,omitempty"`
+	AlsoTo     []procedure.Holder   `json:"also_to,omitempty"`
+	ReturnTo   string               `json:"return_to,omitempty"`
+	Mode       procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
+	Disputed   []string             `json:"disputed,omitempty"`
+	Hidden     []string             `json:"hidden,omitempty" doc:"fields of the form that the assistant could not read"`
+	HappenedOn string               `json:"happened_on,omitempty" doc:"the civil day of the step, if the assistant has named one"`
+	LateReason string               `json:"late_reason,omitempty" doc:"why the step is typed after that day"`
 }

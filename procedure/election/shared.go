@@ -38,6 +38,7 @@ func (i Shared) Intake() procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
 		Corrections: i.corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter: i.describeMatter,
+		Shows:  i.shownFields(), Brief: i.brief,
 	}
 }
 

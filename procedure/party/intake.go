@@ -26,6 +26,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
 		Matter: describeMatter,
+		Shows:  shownFields(), Brief: brief,
 	}
 }
 

@@ -28,6 +28,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Corrections: i.correctionRules(),
 		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 		Matter:      i.describeMatter,
+		Shows:       shownFields(), Brief: brief,
 	}
 }
 

@@ -52,7 +52,7 @@ func (s *Service) documentKinds() []document.Kind {
 		}
 		return s.Proxies.Origin(ctx, s.PublicURL) + page
 	}
-	return []document.Kind{caseforms.Approval(s.Cases.Detail), caseforms.Receipt(), caseforms.Letters(s.Cases.Reader.CaseFiling), noticedoc.Kind(link)}
+	return []document.Kind{caseforms.Approval(s.Cases.Summarize), caseforms.Receipt(), caseforms.Letters(s.Cases.Reader.CaseFiling), noticedoc.Kind(link)}
 }
 
 // DocumentList lists documents.

@@ -255,6 +255,11 @@ func (e *scriptedElection) closePolls() int {
 
 // sheet has two people enter the votes of a station for the last ballot. Candidates who are not named have none.
 func (e *scriptedElection) sheet(station string, issued, returned int, votes map[string]int) {
+	e.agreeOn(e.sheetOf(station, issued, returned, votes))
+}
+
+// sheetOf returns the entry of a station's count sheet for the last ballot.
+func (e *scriptedElection) sheetOf(station string, issued, returned int, votes map[string]int) Object {
 	ballots := e.board().Ballots
 	var offices []Object
 	for _, c := range ballots[len(ballots)-1].Contests {
@@ -265,7 +270,7 @@ func (e *scriptedElection) sheet(station string, issued, returned int, votes map
 		offices = append(offices, Object{"office": c.Office, "votes": lines})
 	}
 	count := Object{"issued": issued, "returned": returned, "offices": offices}
-	e.agreeOn(Object{"station": station, "explanation": sheetExplanation, "count": count})
+	return Object{"station": station, "explanation": sheetExplanation, "count": count}
 }
 
 // vote enters and confirms a ballot with one station.

@@ -71,13 +71,15 @@ for (const size of ["wide", "phone"]) {
         await seen(page, "correct");
         await legal.fill("统计年报制度（统字〔2026〕9号）");
         await page.locator("#opinion").fill("已写明文号。");
+        await page.locator(".answer", { hasText: "提交补正材料" }).click();
         await send(page);
         await recorded(page, "申请表已更正（第 2 版）");
 
         await enter(page, "office.qian", caseOf(number));
         await decision(page).click();
-        const changes = page.locator(".act .corrections");
+        const changes = page.locator(".act .form-changes");
         await changes.getByText("统字〔2026〕9号").waitFor();
+        await changes.getByText("补正材料：已写明文号。").waitFor();
         assert.equal(await changes.locator("del").count(), 1, "only what was corrected is a change");
         await seen(page, "corrected");
         await page.goto(`${caseOf(number)}/print`);

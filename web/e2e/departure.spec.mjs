@@ -21,7 +21,8 @@ async function opens(page, who, number) {
     .click();
 }
 
-async function answers(page) {
+async function answers(page, answer) {
+  await page.locator(".answer", { hasText: answer }).click();
   await page.locator(".act-buttons .ant-btn-primary").click();
   await page.locator(".act").waitFor({ state: "detached" });
 }
@@ -71,13 +72,15 @@ for (const size of ["wide", "phone"]) {
           .setInputFiles({ name: "签到表.txt", mimeType: "text/plain", buffer: Buffer.from("签到") });
         await page.getByText("签到表.txt").first().waitFor();
         await shot(page, `departure-meeting-${size}`);
-        await answers(page);
+        await answers(page, "登记会议结果");
 
         await play.comes(street, number, "change");
         await opens(page, street, number);
+        await page.getByRole("row", { name: /到会 41\/60 人 40 人 达到/ }).waitFor();
+        await page.locator(".answer", { hasText: "公布变动" }).click();
         await page.getByText("居民委员会现有成员6人").waitFor();
         await shot(page, `departure-change-${size}`);
-        await answers(page);
+        await answers(page, "公布变动");
         await page.getByText("职务已终止").first().waitFor();
         await shot(page, `departure-case-${size}`);
       }));

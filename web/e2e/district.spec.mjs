@@ -80,10 +80,8 @@ describe("a district at work", () => {
   visit("shows a decider the question, its basis and the objection before he answers", async (page) => {
     await enter(page, "lxh.zhao");
     await page.getByRole("button", { name: "办理：托育需求问卷" }).click();
-    await page
-      .getByRole("region", { name: "请您办什么" })
-      .getByText(/^依据：/)
-      .waitFor();
+    await page.getByRole("region", { name: "请您办什么" }).waitFor();
+    await page.getByText("这一步的依据").waitFor();
     const said = page.getByRole("region", { name: "别人怎么说" });
     assert.match(await said.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
     assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+同意 4/);

@@ -133,10 +133,11 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `decide-${size}`);
         await page.keyboard.press("Control+Enter");
         await told(page, "已办理：受理");
-        await page.getByText(`办理（还有 ${before - 2} 件）`).waitFor();
+        await page.locator(".act-about", { hasText: `还有 ${before - 2} 件` }).waitFor();
         await decided.waitForElementState("hidden"); // the count may come first
         await page.locator(".answer").first().waitFor();
-        assert.equal(await page.locator("#opinion").count(), 0, "the next one is not decided beforehand");
+        assert.equal(await page.locator(".answer input:checked").count(), 0, "the next one is not decided beforehand");
+        assert.equal(await page.locator("#opinion").inputValue(), "");
         assert.notEqual(deciding(), first);
         await page.getByRole("button", { name: "暂不办理" }).click();
         await page.getByRole("tab", { name: `待办 ${before - 1}` }).waitFor();

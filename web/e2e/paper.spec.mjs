@@ -25,7 +25,7 @@ describe("a draft", () => {
         await page.clock.install();
         await enter(page, "tjj.sun", "/launch/admission");
         await page.getByText("填写后自动保存").waitFor();
-        await page.locator(".form-submit", { hasText: "还不能提交" }).waitFor();
+        await page.locator(".form-submit", { hasText: "处要填写" }).waitFor();
         await page.clock.runFor(60_000);
         assert.deepEqual(writes, [], "an empty form was saved");
         await page.locator("#f_title").fill("第一次改动");

@@ -37,8 +37,15 @@ async function publishes(page, size) {
     .locator(".actions")
     .getByRole("button", { name: /^办理：/ })
     .click();
-  await page.getByText("开标以后不能再改").first().waitFor();
+  await page.getByText(/^还有 \d+ 处没有填$/).waitFor();
+  assert.equal(
+    await page.locator(".act .finding-block:visible, .act .field-errors").count(),
+    0,
+    "nothing is typed yet",
+  );
+  assert.equal(await page.locator("#f_ceiling").count(), 0, "what earlier steps have settled is folded");
   await page.locator("#f_place").fill("街道办事处 301 室");
+  await page.getByText("开标以后不能再改").first().waitFor({ state: "attached" });
   await page.locator("#f_weight").fill("20");
   await page.locator("#f_deduction").fill("10");
   const table = page.locator(".act fieldset", { hasText: "价格以外的评审因素" }).first();
@@ -198,8 +205,8 @@ for (const size of ["wide", "phone"]) {
           .locator(".actions")
           .getByRole("button", { name: /^办理：/ })
           .click();
-        await page.locator(".act").getByText("1. 示例-安康 400,000.00 元").first().waitFor(); // the head sees for whom he decides
-        await page.locator(".act .eval-first").getByText("96.20").waitFor();
+        await page.getByRole("heading", { name: "第 1 名：示例-安康，400,000.00 元" }).waitFor(); // the head sees for whom he decides
+        await page.getByRole("row", { name: "1 示例-安康 400,000.00 96.20" }).waitFor();
         await shot(page, `purchase-decision-${size}`);
       });
       await play.answer(who.head, number, "decide", "agree");
@@ -246,6 +253,7 @@ for (const size of ["wide", "phone"]) {
           .locator(".act input[type=file]")
           .setInputFiles({ name: "合同.txt", mimeType: "text/plain", buffer: Buffer.from("合同") });
         await page.getByText("合同.txt").first().waitFor();
+        await page.locator(".answer", { hasText: "合同已签订" }).click();
         await shot(page, `purchase-signing-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();
         await page.locator(".act").waitFor({ state: "detached" });
@@ -336,6 +344,7 @@ describe("小额采购", () => {
         .click();
       await page.getByText("应付示例-声远 3,000.00 元").first().waitFor();
       await page.locator("#f_voucher").fill("记-0031");
+      await page.locator(".answer", { hasText: "已支付，办结" }).click();
       await shot(page, "small-purchase-payment");
       await answer("已支付，办结");
 

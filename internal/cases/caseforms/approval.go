@@ -22,25 +22,29 @@ import (
 var approvalTemplate string
 
 type approval struct {
-	Name        string       `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
-	Title       string       `doc:"标题" help:"办件的标题"`
-	ShortTitle  string       `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
-	Resident    bool         `doc:"居民反映" help:"是不是居民反映的"`
-	Unit        string       `doc:"单位" help:"申请单位，或者居民所在的社区"`
-	Clerk       string       `doc:"经办人" help:"发起的人"`
-	Filed       string       `doc:"申请日期" help:"发起的那一天"`
-	Closed      bool         `doc:"已办结" help:"是不是已经办结"`
-	Standing    string       `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
-	Lines       []line       `doc:"栏目,required" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
-	Attachments []string     `doc:"附件" help:"附件的文件名"`
-	Corrections []correction `doc:"更改" help:"申请表的历次更改"`
-	Tallies     []string     `doc:"汇总" help:"人多或者有分歧的环节，各种意见有几家，一个环节一句"`
-	Opinions    []opinion    `doc:"意见,required" help:"各环节已经办理的意见"`
-	Deadlines   []deadline   `doc:"期限" help:"各项期限"`
-	Seals       []string     `doc:"盖章单位" help:"要盖章的各方"`
-	AsOf        string       `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
-	Events      int64        `doc:"记录条数" help:"办件经过有几条"`
-	Hash        string       `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
+	Name        string        `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
+	Title       string        `doc:"标题" help:"办件的标题"`
+	ShortTitle  string        `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
+	Resident    bool          `doc:"居民反映" help:"是不是居民反映的"`
+	Unit        string        `doc:"单位" help:"申请单位，或者居民所在的社区"`
+	Clerk       string        `doc:"经办人" help:"发起的人"`
+	Filed       string        `doc:"申请日期" help:"发起的那一天"`
+	Closed      bool          `doc:"已办结" help:"是不是已经办结"`
+	Standing    string        `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
+	Result      string        `doc:"结果" help:"选举、表决或者评审的结果，一句话；没有的是空的"`
+	Tables      []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或者评审的排名"`
+	Findings    []string      `doc:"提示" help:"结果里须留意的地方，一处一句"`
+	MainLines   []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
+	Lines       []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
+	Attachments []string      `doc:"附件" help:"附件的文件名"`
+	Corrections []correction  `doc:"更改" help:"申请表的历次更改"`
+	Tallies     []string      `doc:"汇总" help:"人多或者有分歧的环节，各种意见有几家，一个环节一句"`
+	Opinions    []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
+	Deadlines   []deadline    `doc:"期限" help:"各项期限"`
+	Seals       []string      `doc:"盖章单位" help:"要盖章的各方"`
+	AsOf        string        `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
+	Events      int64         `doc:"记录条数" help:"办件经过有几条"`
+	Hash        string        `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
 }
 
 type opinion struct {
@@ -60,8 +64,8 @@ type deadline struct {
 	Basis  string `doc:"依据" help:"期限的依据"`
 }
 
-// Approval returns the document kind of the approval form (审批表). detail reads a case as the session may see it.
-func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) document.Kind {
+// Approval returns the document kind of the approval form (审批表). summarize reads a case as the session may see it.
+func Approval(summarize func(context.Context, string) (*cases.Summary, error)) document.Kind {
 	return document.Define(document.Spec[approval]{
 		Key: "approval", Title: "审批表", Template: approvalTemplate, Sample: sampleApproval(),
 		List: func(_ context.Context, c document.Case) ([]document.Document[approval], error) {
@@ -69,7 +73,7 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 				return nil, nil
 			}
 			return []document.Document[approval]{{Title: formName(c.Case), At: lastChangeTime(c.Case), Data: func(ctx context.Context) (approval, error) {
-				d, err := detail(ctx, c.Number)
+				d, err := summarize(ctx, c.Number)
 				if err != nil {
 					return approval{}, err
 				}
@@ -106,11 +110,11 @@ func formatMoment(t time.Time) string {
 }
 
 // newApproval returns the template data of a case's approval form.
-func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
+func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
 	c := d.Case
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
-		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, d)), Tallies: tallyStages(d.Tasks),
+		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)), Tallies: tallyStages(d.Tasks),
 		Opinions: append(opinionRows(d.Tasks), endingRows(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if n := len(of.Events); n > 0 && a.Closed { // a correction may follow the end
 		a.AsOf = formatMoment(of.Events[n-1].At)
@@ -133,7 +137,9 @@ func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
-	a.Lines, a.Corrections = f.formatFields(d.Filing.Form), f.listCorrections(d.Filing.Versions)
+	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
+	a.Corrections = listCorrections(d.Changes)
+	a.addResult(d.Brief)
 	return a, nil
 }
 
@@ -181,9 +187,12 @@ func newDeadlineRow(v cases.DeadlineView) deadline {
 
 func sampleApproval() approval {
 	const day = "2026年9月21日（周一）"
+	lines := []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}
 	return approval{Name: "社区工作准入审批表", Title: "协助核对公共设施台账", ShortTitle: "协助核对公共设施台账", Unit: "区统计局", Clerk: "丁一", Filed: day, Closed: true,
-		Standing: "准入", Lines: []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}, Attachments: []string{"依据.pdf"},
-		Corrections: []correction{{Version: 2, By: "丁一", At: day + " 11:00", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
+		Standing: "准入", Result: "会议已经通过", Findings: []string{"到会的人比上一次少。"},
+		Tables: []resultTable{{Title: "表决", Heads: []resultRow{{"计得", "须达到", "结论", ""}}, Rows: []resultRow{{"同意 45/59 人", "30 人", "达到", ""}}}},
+		Lines:  lines, MainLines: lines, Attachments: []string{"依据.pdf"},
+		Corrections: []correction{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
 		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{"审定", "区准入办", "准入\n同意。", "于二", day + " 15:00"}},
 		Deadlines: []deadline{{"形式审查", day + " 10:00", "3 个工作日", "2026年9月24日（周四）", "按期结束", "本区准入办法"}},
 		Seals:     []string{"申请单位", "受理单位", "审定单位"}, AsOf: day + " 15:00", Events: 12}

@@ -21,19 +21,6 @@ type line struct {
 	Text  string `doc:"内容,required" help:"填写的内容"`
 }
 
-type correction struct {
-	Version int      `doc:"版次" help:"改成了第几版"`
-	By      string   `doc:"修改人" help:"更改的人"`
-	At      string   `doc:"时间" help:"更改的时间"`
-	Changes []change `doc:"改动" help:"改了的各栏"`
-}
-
-type change struct {
-	Title  string `doc:"名称" help:"栏目的名称"`
-	Before string `doc:"原来" help:"改以前的内容"`
-	After  string `doc:"改为" help:"改以后的内容"`
-}
-
 // schema is the part of JSON Schema that forms use.
 type schema struct {
 	name          string
@@ -42,7 +29,6 @@ type schema struct {
 	Items         *schema
 	Properties    properties
 	OneOf         []struct{ Const, Title any }
-	Default       json.RawMessage
 	Places        int
 	Unit          string
 }
@@ -101,7 +87,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 func decodeJSON(raw json.RawMessage) (value any) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
-	_ = d.Decode(&value) // stored forms are JSON; an absent default has no value
+	_ = d.Decode(&value) // stored forms are JSON
 	return value
 }
 
@@ -145,49 +131,12 @@ func (f formFormatter) formatTable(s schema, rows []any) (all []line) {
 	return all
 }
 
-// listCorrections returns the values that each version replaced. Values filled in for the first time are left out.
-func (f formFormatter) listCorrections(versions []record.FormVersion) (all []correction) {
-	for i := 1; i < len(versions); i++ {
-		v := versions[i]
-		c := correction{Version: v.Version, By: v.By, At: formatMoment(v.At)}
-		before, _ := decodeJSON(versions[i-1].Form).(map[string]any)
-		after, _ := decodeJSON(v.Form).(map[string]any)
-		for _, s := range f.fields {
-			if strings.HasPrefix(s.name, procedure.TablePrefix) {
-				before[s.name], after[s.name] = rowsNotIn(before[s.name], after[s.name]), rowsNotIn(after[s.name], before[s.name])
-			}
-			was, is := f.formatValue(s, withDefault(s, before[s.name]), s.name), f.formatValue(s, withDefault(s, after[s.name]), s.name)
-			if was == is && f.widgets[s.name] == string(procedure.FieldFile) && fmt.Sprint(before[s.name]) != fmt.Sprint(after[s.name]) {
-				is += "（换了文件）"
-			}
-			if was != is && was != "" {
-				c.Changes = append(c.Changes, change{cmp.Or(s.Title, s.name), was, cmp.Or(is, "未填")})
-			}
-		}
-		if len(c.Changes) > 0 {
-			all = append(all, c)
-		}
+// only returns a formatter that leaves out all but the given fields. Without any it returns f.
+func (f formFormatter) only(fields []string) formFormatter {
+	if len(fields) > 0 {
+		f.fields = slices.DeleteFunc(slices.Clone(f.fields), func(s schema) bool { return !slices.Contains(fields, s.name) })
 	}
-	return all
-}
-
-// rowsNotIn returns the rows of table that other lacks. Both are decoded JSON arrays.
-func rowsNotIn(table, other any) []any {
-	rows, _ := table.([]any)
-	others, _ := other.([]any)
-	known := map[string]bool{}
-	for _, row := range others {
-		known[fmt.Sprint(row)] = true
-	}
-	return slices.DeleteFunc(slices.Clone(rows), func(row any) bool { return known[fmt.Sprint(row)] })
-}
-
-// withDefault returns value or, if it is nil, the schema's default.
-func withDefault(s schema, value any) any {
-	if value == nil {
-		return decodeJSON(s.Default)
-	}
-	return value
+	return f
 }
 
 // formatValue returns a value as text. path is the field's dotted path, by which its widget is looked up.

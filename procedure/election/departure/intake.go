@@ -20,6 +20,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, _ procedure.Posted) procedure.Posted { return f.Notice("") }),
 		Matter: describeMatter,
+		Shows:  shownFields(), Brief: brief,
 	}
 }
 

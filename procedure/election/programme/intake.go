@@ -72,6 +72,7 @@ func Intake(r electing.Reads) procedure.Intake {
 			Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
 		}}},
 		Matter: describeMatter,
+		Shows:  shownFields(),
 	}
 }
 

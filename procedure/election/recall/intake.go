@@ -28,6 +28,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
 		Corrections: corrections(Hooks(r)), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter: describeMatter,
+		Shows:  shownFields(), Brief: brief,
 	}
 }
 

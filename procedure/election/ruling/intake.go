@@ -32,6 +32,7 @@ func (i intake) asIntake() procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter: describeMatter,
+		Shows:  shownFields(i.definition()), Brief: i.brief,
 	}
 }
 

@@ -87,6 +87,7 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 		Corrections: postponementCorrections(),
 		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted { return p.Notice() }),
 		Matter:      describePostponement,
+		Shows:       map[string][]string{Approve.Name: {"communities", "until", "reason", "day", "party_day"}, Follow.Name: {"communities", "until"}},
 	}
 }
 

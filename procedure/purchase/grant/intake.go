@@ -24,6 +24,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Corrections: i.correctionRules(),
 		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
 		Matter:      describeMatter,
+		Shows:       shownFields(), Brief: brief,
 	}
 }
 

@@ -24,6 +24,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Recheck: i.Recheck, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 		Matter: describeMatter,
+		Shows:  shownFields(),
 	}
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import type { Finding, FormData } from "../api/types";
-import { type FieldSchema, type FormHints, isAsked } from "./form";
+import { type FieldSchema, type FormHints, isAsked, isSameValue } from "./form";
 
 type Node = Record<string, unknown> | unknown[];
 
@@ -49,6 +49,21 @@ export function withEmptyFields(findings: Finding[], form: FormData, schema: Fie
     message: `请填写「${schema.properties?.[field]?.title ?? field}」`,
   });
   return [...findings, ...empty.map(missing)];
+}
+
+/**
+ * Whether a finding only says that something has not been filled in yet, so that it is no error before the user tries to send the
+ * form. A warning is shown as soon as anything is typed.
+ */
+export function isPremature(f: Finding, form: FormData, isTyped: boolean): boolean {
+  if (f.level === "ok" || f.stops || f.instead) {
+    return false;
+  }
+  const isEmpty = f.field ? isSameValue(form[f.field.split(".")[0] ?? ""], undefined) : false;
+  if (f.level === "warn") {
+    return isEmpty && !isTyped;
+  }
+  return isEmpty || f.code === "form.required";
 }
 
 /** Drops the server's errors on fields that have changed since they were sent. */

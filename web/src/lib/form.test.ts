@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  briefFields,
   changesOf,
   copyForm,
   type FieldSchema,
@@ -114,14 +113,6 @@ describe("values", () => {
       ["社区做什么", "入户", true],
     ]);
   });
-});
-
-describe("the matter in five lines", () => {
-  it("takes what the procedure names", () => expect(briefFields(schema, { brief: ["fen"] })).toEqual(["fen"]));
-  it("leaves out what is asked for later", () =>
-    expect(briefFields(schema, { brief: ["fen", "extra"], later: ["extra"] })).toEqual(["fen"]));
-  it("finds the deciding facts otherwise", () =>
-    expect(briefFields(schema, hints)).toEqual(["content", "start", "communities", "fen"]));
 });
 
 describe("defaults", () => {

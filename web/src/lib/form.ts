@@ -49,10 +49,8 @@ export interface FormHints {
   later?: string[] | null;
   /** Fields that are sent as they stand: the stage cannot change them. */
   settled?: string[] | null;
-  /** The fields that tell the matter in five lines. */
-  brief?: string[];
-  /** Fields that the summary adds, in full, when they are filled in. */
-  stressed?: string[];
+  /** The fields that a task's stage asks for. They come before those that were filled in earlier. */
+  fresh?: string[];
   /** What is attached to this form. */
   files?: string;
   /** The words of the button that files the form, and what follows, where they are not the usual ones. */
@@ -133,7 +131,8 @@ export function valueText(
       return value.map((v, i) => `${i + 1}. ${valueText(items, v, field, widgets, unitName)}`).join("\n");
     }
     const label = (v: unknown) => items?.oneOf?.find((o) => o.const === v)?.title ?? String(v);
-    return value.map((v) => (widget?.startsWith("unit") ? unitName(String(v)) : label(v))).join("、");
+    const names = value.map((v) => (widget?.startsWith("unit") ? unitName(String(v)) : label(v)));
+    return names.length > 1 && names.every((name) => name === "…") ? `${names.length} 个` : names.join("、"); // units are still loading
   }
   if (widget?.startsWith("unit")) {
     return unitName(String(value));
@@ -262,21 +261,6 @@ function withoutSameRows(form: Record<string, unknown>, other: Record<string, un
       return [table, [form[table]].flat().filter((row) => !known.has(JSON.stringify(row)))];
     });
   return { ...form, ...Object.fromEntries(tables) };
-}
-
-/** The fields of a case's summary: those the procedure lists, or else the first required ones. */
-export function briefFields(schema: FieldSchema, hints: FormHints): string[] {
-  if (hints.brief?.length) {
-    return hints.brief.filter((f) => !hints.later?.includes(f)).slice(0, 6); // what is asked for later is not missing now
-  }
-  const widget = (f: string) => hints.widgets?.[f] ?? "";
-  const order = sectionsOf(schema, hints).flatMap((s) => s.fields);
-  const must = order.filter(
-    (f) => f !== "title" && schema.required?.includes(f) && !schema.properties?.[f]?.properties,
-  );
-  const facts = must.filter((f) => widget(f) !== "textarea" && !schema.properties?.[f]?.oneOf);
-  const text = must.find((f) => f === "content") ?? must.find((f) => widget(f) === "textarea");
-  return [...(text ? [text] : []), ...facts].slice(0, 5);
 }
 
 /** Fills in the schema's defaults where the form has no value. */

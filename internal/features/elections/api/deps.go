@@ -55,7 +55,7 @@ func (s *Service) Module() module.Module {
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
-			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s,
+			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {

@@ -242,6 +242,8 @@ type CommunityAttendance struct {
 	Title  string `json:"title"`
 	Voters int    `json:"voters"`
 	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
+	// SecondEntries puts the work of the second typist on that person's desk.
+	SecondEntries []string `json:"second_entries,omitempty" doc:"the stations whose count sheet waits for a second entry that the caller may make"`
 }
 
 // getLiveTurnout returns the live turnout of the communities whose last ballot has no result yet.
@@ -266,6 +268,9 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 	for _, c := range cases {
 		b := held[c.Number].Ballot
 		one := CommunityAttendance{Number: c.Number, Title: c.Title, Voters: int(b.Election.Voters), Came: came[c.Number][b.N]}
+		if one.SecondEntries, err = s.listSecondEntries(ctx, c, b.N); err != nil {
+			return nil, err
+		}
 		now.Voters, now.Came = now.Voters+one.Voters, now.Came+one.Came
 		now.Communities = append(now.Communities, one)
 	}

@@ -34,7 +34,7 @@ func (h *Handlers) Module() module.Module {
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
-			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess, FollowClosed: h.renamePoll,
+			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess, FollowClosed: h.renamePoll, Brief: h.completeBrief,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {

@@ -21,6 +21,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
 		Matter:      describeMatter,
+		Shows:       shownFields(),
 	}
 }
 

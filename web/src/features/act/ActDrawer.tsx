@@ -13,13 +13,15 @@ interface Props {
 /** What do I say? One drawer for deciding and for every other action. */
 export function ActDrawer({ detail, offers, onClose }: Props) {
   const first = offers?.[0];
+  const task = detail.tasks.find((t) => first?.action === "answer" && t.id === first.task);
   const size = useDrawerSize(first?.action === "answer");
   return (
     <Drawer
       open={Boolean(offers)}
       onClose={onClose}
       size={size}
-      title={first ? <ActTitle of={first} detail={detail} /> : ""}
+      className="act-drawer"
+      title={first ? <ActTitle detail={detail} task={task} label={first.label} /> : ""}
       destroyOnHidden
       mask={{ closable: false }}
     >
@@ -42,5 +44,5 @@ export function useDrawerSize(decides: boolean) {
   if (!md) {
     return "100%";
   }
-  return decides ? (xl ? 1000 : 740) : 560;
+  return decides ? (xl ? 960 : 740) : 560;
 }

@@ -7,8 +7,6 @@ import { features } from "../../app/features";
 import { useToday } from "../../app/now";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
-import { Corrections } from "../../components/Corrections";
-import { CorrectLink } from "../../components/CorrectLink";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { type ActInput, type Happened, useAct } from "../../components/useAct";
@@ -21,14 +19,9 @@ import { ListPreview } from "../lists/ListPreview";
 import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { ActionFields } from "./ActionFields";
-import { AdmissionCondition } from "./AdmissionCondition";
 import { AnswerChoice } from "./AnswerChoice";
-import { AskedNote } from "./AskedNote";
 import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
-import { CaseFacts, ChildResults } from "./CaseFacts";
 import { CaseObjections } from "./CaseObjections";
-import { CaseSummary } from "./CaseSummary";
-import { AnswerWarnings, CaseWarnings } from "./CaseWarnings";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
 import { EarlierDay } from "./EarlierDay";
@@ -36,8 +29,8 @@ import { earlierDayToSend, missingInDay } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
-import { SetValues } from "./SetValues";
-import { CaseFiles, OtherAnswers, TaskRequest } from "./TaskContext";
+import { TaskBrief } from "./TaskBrief";
+import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
 import { useCorrection } from "./useCorrection";
 import { useLinkedForm } from "./useLinkedForm";
@@ -57,6 +50,8 @@ interface FormProps {
   preparing?: boolean;
   /** What has become of the task while the form was open. */
   outcome?: string;
+  /** The ways to give the task to somebody else. They stand beside the buttons. */
+  handOver?: ReactNode;
   /** Shown below the answer. */
   children?: ReactNode;
 }
@@ -70,6 +65,7 @@ export function ActForm({
   closeLabel = "暂不办理",
   preparing,
   outcome,
+  handOver,
   children,
 }: FormProps) {
   const { message } = App.useApp();
@@ -94,17 +90,19 @@ export function ActForm({
     if (prepared) {
       return allowed.find((o) => o.answer === prepared.content.answer);
     }
-    return proposedAnswer(offers, defined);
+    return proposedAnswer(offers, task?.optional);
   });
-  // The fields of a defined stage can be filled in before its answer is chosen.
-  const corrects = chosen ? (chosen.needs.form ?? false) : defined && offers.some(takesForm);
   // Whoever decides keeps the case in view, also with an answer that opens the form.
   const decides = !defined && formIsOptional(offers);
+  // The fields of a stage can be filled in before its answer is chosen.
+  const hasForm = !decides && offers.some(takesForm);
+  const corrects = chosen ? (chosen.needs.form ?? false) : hasForm;
+  const linking = offers.find((o) => o.allowed && o.needs.opens);
   const today = useToday();
-  const [typedDay, setTypedDay] = useState<Happened>();
+  const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
   const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
   const correction = useCorrection(detail, task, corrects, happened?.day);
-  const opens = chosen?.needs.opens;
+  const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
@@ -129,7 +127,7 @@ export function ActForm({
             ...(corrects && correction.judged ? blocksOf(correction.findings) : []),
             ...(opens && linked.judged ? blocksOf(linked.findings) : []),
             ...missingIn(chosen, { ...input, opinion }, files.length),
-            ...(preparing ? [] : missingInDay(chosen.needs, typedDay, today)),
+            ...missingInDay(chosen.needs, typedDay, today),
           ]
         : [{ field: "answers", text: "请选择办理结果" }],
     [
@@ -143,7 +141,6 @@ export function ActForm({
       input,
       opinion,
       files.length,
-      preparing,
       typedDay,
       today,
     ],
@@ -196,14 +193,16 @@ export function ActForm({
   // Whoever confirms a correction decides on that alone, and needs nothing of what the stages of the procedure show.
   const confirms = isAnswer && stage === confirmationStage;
   const atStage = isAnswer && !confirms;
-  const facts = isAnswer && defined;
-  const informs = atStage && (facts || !corrects || decides);
+  const informs = atStage && (defined || !hasForm);
+  // The opinion can be begun before the answer is chosen.
+  const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
   const form = corrects && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
       <CorrectionForm
         detail={detail}
         disputed={task?.asked?.disputed ?? []}
         ui={correction.ui}
+        isTyped={correction.isTyped}
         form={correction.form}
         onChange={correction.setForm}
         findings={correction.findings}
@@ -214,7 +213,7 @@ export function ActForm({
   );
   return (
     <form
-      className={isAnswer && (!corrects || decides) && !opens ? "act act-beside" : "act"}
+      className={isAnswer && !hasForm && !linking ? "act act-beside" : "act"}
       noValidate
       onKeyDown={(e) => {
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
@@ -239,22 +238,12 @@ export function ActForm({
       <div className="act-column">
         {prepared && <PreparationNote of={prepared} onReturned={onClose} />}
         <UnsentOpinion draft={ownDraft} open={openDraft} />
-        {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
-        {isAnswer && task && <TaskRequest detail={detail} task={task} />}
-        {atStage && <AdmissionCondition detail={detail} />}
-        {task?.values && <SetValues detail={detail} task={task} />}
-        {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
-        {facts && <ChildResults detail={detail} />}
-        {facts && <CaseFacts detail={detail} editing={corrects ? stage : undefined} />}
-        {!facts && (!corrects || decides) && <CaseSummary detail={detail} />}
-        {atStage && (
-          <p className="muted">
-            前面填的内容写错了，不必退回重办。
-            <CorrectLink number={detail.case.number} />
-          </p>
+        {isAnswer && task ? (
+          <TaskBrief detail={detail} task={task} withForm={hasForm} />
+        ) : (
+          <p className="muted">{detail.matter.line}</p>
         )}
-        {informs && offers.length > 1 && <CaseWarnings detail={detail} />}
-        {isAnswer && <AnswerWarnings detail={detail} />}
+        {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {corrects && correction.prefilled && (
           <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
         )}
@@ -264,22 +253,22 @@ export function ActForm({
             <LinkedForm linked={linked} refused={refused} tried={tried} />
           </Suspense>
         )}
-        {informs && !facts && <Corrections filing={detail.filing} last />}
         {atStage && (
           <Slot
             name="answerBrief"
             props={{ detail, stage, answer: chosen?.answer, opinion, form: corrects ? correction.sent : undefined }}
           />
         )}
-        {informs && <OtherAnswers detail={detail} />}
+        {informs && <OtherAnswers detail={detail} isSettled={Boolean(task?.brief?.tables?.length)} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
         {atStage && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
+        {atStage && task && <TaskHelp detail={detail} task={task} />}
       </div>
-      <div className="act-column">
+      <div className="act-column act-answer">
         {isAnswer && <PendingCorrection detail={detail} />}
         {isAnswer && !isUnread && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
-        {chosen && !preparing && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
+        {chosen && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (
           <Duplicates
@@ -305,9 +294,9 @@ export function ActForm({
             onChange={(disputed) => setInput({ ...input, disputed })}
           />
         )}
-        {chosen && (
+        {opinionOf && (
           <OpinionBox
-            offer={chosen}
+            offer={opinionOf}
             kind={detail.case.kind}
             value={opinion}
             onChange={setOpinion}
@@ -323,7 +312,7 @@ export function ActForm({
             day={happened?.day}
           />
         )}
-        {(needs?.attachment || isAnswer || chosen?.action === "complain") && chosen && (
+        {(needs?.attachment || isAnswer || chosen?.action === "complain") && (
           <div className="field">
             <p className="field-label" id="act-files">
               附件{needs?.attachment ? <span className="must">必须上传</span> : <span className="muted">可不上传</span>}
@@ -331,11 +320,10 @@ export function ActForm({
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
           </div>
         )}
-        {chosen?.next && (
-          <p className="act-next" aria-live="polite">
-            {chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}
-          </p>
+        {!isAnswer && chosen?.next && (
+          <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>
         )}
+        {isAnswer && task && !preparing && <ActingPost task={task} />}
         {children}
       </div>
       <div className="act-foot">
@@ -351,6 +339,7 @@ export function ActForm({
           />
         </div>
         <div className="act-buttons">
+          {handOver}
           <Button onClick={onClose}>{closeLabel}</Button>
           <Button
             title="Ctrl + 回车"
@@ -360,7 +349,11 @@ export function ActForm({
             loading={act.isPending}
             disabled={uploading || isUnread}
           >
-            {chosen ? (preparing ? `交${task?.holder.role_name}签发` : chosen.label) : "请先选择办理结果"}
+            {chosen
+              ? preparing
+                ? `交${task?.holder.role_name}签发`
+                : (chosen.button ?? chosen.label)
+              : "请先选择办理结果"}
             {task?.for ? ` · 代 ${task.for}` : ""}
           </Button>
         </div>
@@ -378,6 +371,12 @@ function preparedInput(p?: Preparation): ActInput {
     ...(return_to && { return_to, mode }),
     ...(disputed && { disputed }),
   };
+}
+
+/** The earlier day that an assistant has named. */
+function preparedDay(p?: Preparation): Happened | undefined {
+  const { happened_on: day, late_reason: reason = "" } = p?.content ?? {};
+  return day ? { day, reason } : undefined;
 }
 
 /** What the running check holds against a corrected application, each at its field. */

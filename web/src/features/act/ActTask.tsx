@@ -53,20 +53,21 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
     first?.action === "answer"
       ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action))
       : [];
+  const handOver = !ended && ways.length > 0 && (
+    <details className="hand-over">
+      <summary>交给别人</summary>
+      <div>
+        {ways.map((a) => (
+          <Button key={a.action} type="text" title={a.next} onClick={() => setOther(a)}>
+            {a.label}
+          </Button>
+        ))}
+      </div>
+    </details>
+  );
   return (
-    <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} outcome={ended}>
+    <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} outcome={ended} handOver={handOver}>
       {ended && onward}
-      {!ended && ways.length > 0 && (
-        <fieldset className="phrases">
-          <legend className="visually-hidden">交给别人</legend>
-          <span className="muted">要交给别人：</span>
-          {ways.map((a) => (
-            <Button key={a.action} size="small" title={a.next} onClick={() => setOther(a)}>
-              {a.label}
-            </Button>
-          ))}
-        </fieldset>
-      )}
     </ActForm>
   );
 }

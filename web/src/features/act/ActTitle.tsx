@@ -1,22 +1,30 @@
-import type { ActionOffer, CaseDetail } from "../../api/types";
+import type { CaseDetail, Task } from "../../api/types";
 import { ActingTag } from "../../components/Tags";
+import { dayOf, shortDay } from "../../lib/dates";
 
-/** What one is about to do, and in whose name. */
-export function ActTitle({ of: offer, detail }: { of: ActionOffer; detail: CaseDetail }) {
-  const acting = detail.tasks.find((t) => t.id === offer.task)?.for;
+interface Props {
+  detail: CaseDetail;
+  /** The task that is answered; without one, `label` names the action. */
+  task?: Task;
+  label?: string;
+  /** Ends the line below the title. */
+  note?: string;
+}
+
+/** The heading of a drawer: what one is about to do in which case, and in whose name. */
+export function ActTitle({ detail: { case: c }, task, label, note }: Props) {
+  const arrived = task && `${shortDay(dayOf(task.opened_at))}到这一步`;
   return (
-    <span className="row">
-      {titleOf(offer, detail)}
-      {acting && <ActingTag who={acting} />}
-    </span>
+    <>
+      <span className="act-title">
+        {task ? stepOf(task) : label}：{c.title} {task?.for && <ActingTag who={task.for} />}
+      </span>
+      <span className="act-about muted">{[c.number, task?.subject, arrived, note].filter(Boolean).join(" · ")}</span>
+    </>
   );
 }
 
-function titleOf(offer: ActionOffer, detail: CaseDetail): string {
-  if (offer.action !== "answer") {
-    return offer.label;
-  }
-  const task = detail.tasks.find((t) => t.id === offer.task);
-  const what = task?.added ? "加签意见" : "办理";
-  return task ? `${what}：${task.title}${task.subject ? ` · ${task.subject}` : ""}` : what;
+/** The title of a task's step. */
+export function stepOf(task: Task): string {
+  return task.added ? `${task.title}（加签意见）` : task.title;
 }

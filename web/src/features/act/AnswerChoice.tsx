@@ -7,11 +7,11 @@ interface Props {
   onChoose: (offer: ActionOffer) => void;
 }
 
-/** The answers, each with what comes next; one that may not be used stays visible and says why. */
+/** The answers. Only the chosen one says what follows; one that may not be used stays visible and says why. */
 export function AnswerChoice({ offers, chosen, onChoose }: Props) {
   return (
     <fieldset className="answers" id="answers">
-      <legend className="field-label">办理结果</legend>
+      <legend className="field-label">您的决定</legend>
       {offers.map((offer, i) => {
         const id = `answer-${i}`;
         return (
@@ -30,8 +30,8 @@ export function AnswerChoice({ offers, chosen, onChoose }: Props) {
             />
             <span>
               <span className="answer-label">{offer.label}</span>
-              <span className="answer-next" id={id}>
-                {offer.allowed ? offer.next : `不能使用：${offer.why_not}`}
+              <span className="answer-next" id={id} aria-live="polite">
+                {offer.allowed ? chosen === offer && offer.next : `不能使用：${offer.why_not}`}
               </span>
               {offer.first && <Link to={offer.first.link}>{offer.first.label}</Link>}
             </span>

@@ -1,6 +1,7 @@
 import type { CaseDetail, Finding, FormData, Procedure } from "../../api/types";
+import { isPremature } from "../../lib/findings";
 import { type FormHints, isAsked } from "../../lib/form";
-import { FindingItem } from "../launch/CheckPanel";
+import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
 import "../launch/form.css";
 
@@ -14,10 +15,13 @@ interface Props {
   findings: Finding[];
   refused: { path: string; message: string }[];
   tried: boolean;
+  /** The user has entered something. */
+  isTyped: boolean;
 }
 
 /** The application itself, to be corrected, with what the reviewer disputes marked at its field. */
-export default function CorrectionForm({ detail, disputed, ui, form, onChange, findings, refused, tried }: Props) {
+export default function CorrectionForm(props: Props) {
+  const { detail, disputed, ui, form, onChange, findings, refused, tried, isTyped } = props;
   const { filing } = detail;
   const open = disputed.filter((f) => JSON.stringify(form[f]) === JSON.stringify(filing.form[f]));
   // What stands against a field that is not shown here is said below the form.
@@ -33,9 +37,6 @@ export default function CorrectionForm({ detail, disputed, ui, form, onChange, f
   ];
   return (
     <div className="correction">
-      <p className="muted">
-        {detail.case.number} {detail.case.title}
-      </p>
       <FormFields
         procedure={{ ...detail.procedure, schema: filing.schema, ui } as Procedure}
         form={form}
@@ -46,11 +47,7 @@ export default function CorrectionForm({ detail, disputed, ui, form, onChange, f
         number={detail.case.number}
       />
       {/* What the figures lead to is read before they are sent; what stops them stands at its field. */}
-      <ul className="findings" aria-live="polite">
-        {said.map((f) => (
-          <FindingItem key={f.code + f.message} finding={f} />
-        ))}
-      </ul>
+      <FindingList findings={said} isPremature={(f) => !tried && isPremature(f, form, isTyped)} />
     </div>
   );
 }

@@ -1,9 +1,9 @@
-import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
 import { holderTitle, samePerson } from "../../lib/names";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
+import { CorrectLink } from "../../components/CorrectLink";
 import { labelled } from "../../components/Papers";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
@@ -11,45 +11,76 @@ import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answer
 import { dueToday, hourOf, shortDay } from "../../lib/dates";
 import { postFor } from "../../lib/posts";
 
-/** What is asked of the decider, until when, in which post, and on which basis. */
-export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }) {
-  const post = postFor(useMe().posts, task.holder);
-  const basis = !task.added && detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
+/** What is asked of the decider, and until when. */
+export function TaskRequest({ task }: { task: Task }) {
   const late = !task.paused && (task.card === "red" || task.left?.tone === "red");
   const due = task.day && `${shortDay(task.day)}${hourOf(task.due)}`;
   const when = dueToday(task.day, task.due, useToday()) ? "今天" : due && `在${due}以前`;
   return (
-    <section aria-label="请您办什么">
-      <p className="asked-text">
-        {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
-        {task.does}。
-      </p>
-      {task.expected && <p className="muted">这一步没有期限，预计 {shortDay(task.expected)}前办完。</p>}
+    <section className="act-request" aria-label="请您办什么">
+      {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
+      {task.does}。
       {late && (
-        <p className="act-late">
+        <span className="act-late">
           {task.left?.text.includes("超期") ? task.left.text : "已超期"}
           {due && `：期限是${due}`}。
-        </p>
+        </span>
       )}
-      {post && !task.for && (
-        <p className="muted">
-          以「{post.unit_name} · {post.role_name}」的名义办理
-        </p>
-      )}
-      {basis && <p className="muted">依据：{basis}</p>}
     </section>
+  );
+}
+
+/** The one line of help of a task, and its legal basis. */
+export function TaskHelp({ detail, task }: { detail: CaseDetail; task: Task }) {
+  const stage = detail.procedure.stages.find((s) => s.name === task.stage);
+  const basis = !task.added && (task.brief?.basis ?? task.basis?.text ?? stage?.basis.text);
+  return (
+    <div className="act-help muted">
+      <p>
+        前面填的内容写错了，不必退回重办。
+        <CorrectLink number={detail.case.number} />
+      </p>
+      {basis && (
+        <details>
+          <summary>这一步的依据</summary>
+          {basis}
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** The post in which a user who has several answers a task. */
+export function ActingPost({ task }: { task: Task }) {
+  const { posts } = useMe();
+  const post = postFor(posts, task.holder);
+  if (!post || task.for || posts.length < 2) {
+    return null;
+  }
+  return (
+    <p className="muted">
+      以「{post.unit_name} · {post.role_name}」的名义办理
+    </p>
   );
 }
 
 const shown = 3;
 
-/** What the others have said. No objection and no condition is folded away. */
-export function OtherAnswers({ detail }: { detail: CaseDetail }) {
+/** What the others have said. No objection and no condition is folded away, unless a result stands above that has overtaken them. */
+export function OtherAnswers({ detail, isSettled }: { detail: CaseDetail; isSettled: boolean }) {
   const heard = answersByStage(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
   const said = notableAnswers(heard);
   const first = Math.max(shown, said.filter((t) => markOf(t) !== "agreed").length);
-  if (heard.length === 0) {
+  if (said.length === 0 && !heard.some(isMany)) {
     return null;
+  }
+  if (isSettled) {
+    return (
+      <details>
+        <summary>前面环节的意见 {said.length} 条</summary>
+        <Voices of={said} />
+      </details>
+    );
   }
   return (
     <section className="said" aria-label="别人怎么说">
@@ -92,12 +123,20 @@ export function CaseFiles({ detail }: { detail: CaseDetail }) {
   const { number } = detail.case;
   const later = useEvents(number).data?.flatMap((e) => e.attachments ?? []) ?? [];
   const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];
+  const list = <FileList files={labelled(detail.filing, files)} pictures />;
+  if (files.length === 0) {
+    return null;
+  }
   return (
-    <section className="said" aria-label="已有的材料">
-      {files.length > 0 && <FileList files={labelled(detail.filing, files)} pictures />}
-      <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">
-        在新窗口看申请表全文
-      </Link>
+    <section aria-label="已有的材料">
+      {files.length > shown ? (
+        <details>
+          <summary>附件 {files.length} 份</summary>
+          {list}
+        </details>
+      ) : (
+        list
+      )}
     </section>
   );
 }

@@ -13,7 +13,16 @@ vi.stubGlobal("sessionStorage", { getItem: () => null });
 afterAll(() => vi.unstubAllGlobals());
 
 const number = "XW-FZ-2026-001";
-const task = { id: "t1", stage: "admit", round: 1, my: true, state: "open", options: [], holder: { unit: "0101" } };
+const task = {
+  brief: { fields: ["community", "entitled", "attending"] },
+  id: "t1",
+  stage: "admit",
+  round: 1,
+  my: true,
+  state: "open",
+  options: [],
+  holder: { unit: "0101" },
+};
 const offer = { action: "answer", answer: "agree", label: "同意", task: "t1", allowed: true, needs: {} };
 const form = { community: "0101", entitled: 10, attending: 8 };
 const filing = {
@@ -28,6 +37,7 @@ const base = {
   case: { number },
   procedure: { defined: true, stages },
   filing,
+  matter: { line: "", facts: [] },
   tasks: [task],
   actions: [offer],
   notices: [],
@@ -57,8 +67,41 @@ function pane(more: object, objections?: object, corrections?: object) {
 const notices = [{ objections: "respond", public_page: "/bs" }];
 const objection = { no: 1, at: "2026-11-01T09:00:00+08:00", text: "孙三不是业主" };
 
-it("shows every figure, marks the changed one, and shows no code of a unit", () => {
-  expect(pane({})).toContain("社区…应到10到会8已更改原：5");
+it("shows the named fields and no code of a unit, and folds the others", () => {
+  expect(pane({})).toContain("社区…应到10到会8");
+  const text = pane({ tasks: [{ ...task, brief: { fields: ["entitled"] } }] });
+  expect(text).toContain("应到10其余已经填写的2项");
+  expect(text).not.toContain("到会");
+});
+
+it("shows the result, the findings and what has changed before the matter", () => {
+  const brief = {
+    headline: "选举有效",
+    tables: [{ columns: [{ title: "当选人", main: true }, { title: "得票" }], rows: [{ cells: ["戚雨", "871"] }] }],
+    findings: [
+      { level: "ok", message: "没有申诉" },
+      { level: "warn", message: "见面会没有登记。" },
+    ],
+  };
+  const change = { version: 2, at: objection.at, by: "程选", how: "更正", why: "抄错了" };
+  const changes = [
+    { ...change, values: [{ title: "得票", was: "640", now: "604" }] },
+    { ...change, version: 1, seen: true, values: [] },
+  ];
+  const text = pane({ tasks: [{ ...task, brief, changes }], matter: { line: "听雨社区换届", facts: [] } });
+  expect(text).toMatch(
+    /选举有效当选人得票戚雨871请留意见面会没有登记。没有申诉.*得票原640→604.*程选·更正：抄错了以前改过1次/,
+  );
+  expect(text).not.toContain("听雨社区换届");
+});
+
+it("says what follows only of the chosen answer, and chooses none of a procedure's own", () => {
+  const next = { ...offer, next: "下一步：备案。", needs: { form: true } };
+  const procedure = { stages };
+  expect(pane({ procedure, actions: [next] })).toContain("下一步：备案。");
+  const text = pane({ procedure, actions: [next, { ...offer, answer: "abandon" }] });
+  expect(text).toMatch(/正在打开申请表.*请先选择办理结果/);
+  expect(text).not.toContain("下一步");
 });
 
 it("shows the application beside the fields of a stage, and proposes no answer", () => {
@@ -68,7 +111,7 @@ it("shows the application beside the fields of a stage, and proposes no answer",
       { ...offer, answer: "object" },
     ],
   });
-  expect(text).toMatch(/应到10.*更正正在打开申请表.*看申请表全文.*请先选择办理结果/);
+  expect(text).toMatch(/应到10正在打开申请表.*请先选择办理结果/);
 });
 
 it("tells the holder alone why the answers are blocked, with the objections", () => {
@@ -123,7 +166,7 @@ it("shows a pending correction right above the answers of its confirmer", () => 
   };
   const confirming = { case: { number, correction: { titles: ["到会"] } }, tasks: [{ ...task, stage: "Correction" }] };
   const text = pane(confirming, undefined, { pending });
-  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。办理结果/);
+  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。您的决定/);
   expect(text).not.toContain("撤回更正");
 });
 

@@ -3,8 +3,9 @@ import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
 import { useMe } from "../../app/session";
+import { ActingTag } from "../../components/Tags";
 import { ActTask } from "./ActTask";
-import { ActTitle } from "./ActTitle";
+import { stepOf } from "./ActTitle";
 import { answersOf } from "./actions";
 import { draftName } from "./opinionDraft";
 import { outcomeOf } from "./outcome";
@@ -18,10 +19,12 @@ interface Props {
   onClose: () => void;
   /** Where the user can go if the task is not, or no longer, theirs. */
   onward?: ReactNode;
+  /** The drawer around it has the title. */
+  untitled?: boolean;
 }
 
 /** A task with its form, outside the page of its case. Its holder sees it also while no answer can be given, with the reason. */
-export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
+export function TaskPane({ detail, task, onDone, onClose, onward, untitled }: Props) {
   useMarkRead(detail);
   const user = useMe().user.id;
   const latest = detail.tasks.find((t) => t.id === task);
@@ -47,9 +50,12 @@ export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
   }
   return (
     <>
-      <h2 className="decide-title">
-        <ActTitle of={first} detail={detail} />
-      </h2>
+      {!untitled && latest && (
+        <h2 className="decide-title">
+          办理：{[stepOf(latest), latest.subject].filter(Boolean).join(" · ")}{" "}
+          {latest.for && <ActingTag who={latest.for} />}
+        </h2>
+      )}
       {detail.account_notes?.map((note) => (
         <Alert key={note.text} type="warning" showIcon title={note.text} />
       ))}

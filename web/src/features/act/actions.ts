@@ -16,14 +16,12 @@ export function formIsOptional(offers: ActionOffer[]): boolean {
 }
 
 /**
- * The answer that is chosen when a task opens: the only one, or the one that opens a form. That only one of several is open today is no
- * reason: it may begin a period anew. The verdict of an acceptance and the decisions of a defined procedure are never proposed.
+ * The answer that is chosen when a task opens: the only one there is. Of several none is, even if only one is open today. An optional
+ * task is the exception, since its holder has opened it for its first answer.
  */
-export function proposedAnswer(offers: ActionOffer[], defined: boolean): ActionOffer | undefined {
-  if (offers.some((o) => o.answer === "rework") || (!defined && formIsOptional(offers))) {
-    return undefined;
-  }
-  return offers.find((o) => o.allowed && (offers.length === 1 || o.needs.opens || (!defined && takesForm(o))));
+export function proposedAnswer(offers: ActionOffer[], isOptional = false): ActionOffer | undefined {
+  const [first] = offers;
+  return first?.allowed && (offers.length === 1 || isOptional) ? first : undefined;
 }
 
 /** Actions that need nothing from the person and do not decide: they are done at once. */

@@ -21,6 +21,7 @@ const detail = {
     files: [],
   },
   tasks: [{ id: "t1", title: "形式审查", added: "before", my: true, asked, holder: { unit: "XW-SG" } }],
+  matter: { line: "", facts: [] },
   actions: [],
   notices: [],
 };
@@ -80,7 +81,7 @@ it("offers the ways to hand the task on that are allowed", () => {
     { action: "delegate", label: "委派", task: "t2", allowed: true },
   ];
   const text = drawer({ ...detail, actions }).replace(/<[^>]+>|\s/g, "");
-  expect(text).toContain("要交给别人：转办");
+  expect(text).toContain("交给别人转办");
   expect(text).not.toMatch(/后加签|委派/);
 });
 

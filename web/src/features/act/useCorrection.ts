@@ -4,7 +4,7 @@ import { api, data } from "../../api/client";
 import { formOfPreparation } from "../../api/preparations";
 import type { CaseDetail, FormData } from "../../api/types";
 import { currentFindings, useSuggestions } from "../../lib/findings";
-import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
+import { type FormHints, isSameValue, withDefaults, writtenAt } from "../../lib/form";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 
@@ -16,9 +16,13 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   const { schema } = detail.filing;
   const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
   const at = opened?.stage ?? "";
-  const ui = useMemo(() => ({ ...hints, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } }), [hints, at]);
-  const task = active ? opened?.id : undefined;
   const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
+  const fresh = stage?.optional ? undefined : stage?.asks; // an amendment is there to change what was filled in
+  const ui = useMemo(
+    () => ({ ...hints, fresh, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } }),
+    [hints, at, fresh],
+  );
+  const task = active ? opened?.id : undefined;
   const asks = Boolean(stage?.asks?.length);
   const own = opened?.values;
   const before = useMemo(() => enteredBefore(detail, opened), [detail, opened]);
@@ -77,10 +81,16 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
     [check.data?.proposed, ui],
   );
   useSuggestions(proposed, form, setForm);
+  const [isTyped, setTyped] = useState(changed);
   return {
     ui,
     form,
-    setForm,
+    setForm: (next: FormData) => {
+      setTyped((was) => was || !isSameValue(next, form)); // the form also reports the empty values that it starts with
+      setForm(next);
+    },
+    /** Whether the user has entered anything. Suggested values do not count. */
+    isTyped,
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],

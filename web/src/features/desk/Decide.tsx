@@ -1,10 +1,12 @@
 import { LeftOutlined, RightOutlined } from "@ant-design/icons";
 import { App, Button, Drawer } from "antd";
 import { useState } from "react";
+import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
 import { useDrawerSize } from "../act/ActDrawer";
+import { ActTitle } from "../act/ActTitle";
 import { TaskPane } from "../act/TaskPane";
 import { adjacentTasks } from "./tasks";
 
@@ -43,9 +45,15 @@ export function Decide({ rows, total, task, onTask }: Props) {
       size={size}
       destroyOnHidden
       mask={{ closable: false }}
-      title={left > 0 ? `办理（还有 ${left} 件）` : "办理"}
+      className="act-drawer"
+      title={task ? <Title task={task} left={left} /> : "办理"}
       extra={
         <span className="row">
+          {task && (
+            <Link className="only-wide" to={`/cases/${encodeURIComponent(caseOf(task))}`}>
+              打开办件
+            </Link>
+          )}
           <Button
             icon={<LeftOutlined aria-hidden />}
             disabled={!before}
@@ -68,6 +76,17 @@ export function Decide({ rows, total, task, onTask }: Props) {
   );
 }
 
+const caseOf = (task: string) => task.slice(0, task.lastIndexOf("."));
+
+function Title({ task, left }: { task: string; left: number }) {
+  const detail = useCase(caseOf(task)).data;
+  if (!detail) {
+    return "办理";
+  }
+  const opened = detail.tasks.find((t) => t.id === task);
+  return <ActTitle detail={detail} task={opened} label="办理" note={left > 0 ? `还有 ${left} 件` : undefined} />;
+}
+
 interface OneProps {
   task: string;
   onDone: () => void;
@@ -75,15 +94,11 @@ interface OneProps {
 }
 
 function One({ task, onDone, onClose }: OneProps) {
-  const query = useCase(task.slice(0, task.lastIndexOf(".")));
-  const onward = (
-    <Button type="primary" onClick={onDone}>
-      下一件
-    </Button>
-  );
+  const query = useCase(caseOf(task));
+  const onward = <Button onClick={onDone}>下一件</Button>;
   return (
     <Loaded query={query} rows={8}>
-      {(detail) => <TaskPane detail={detail} task={task} onDone={onDone} onClose={onClose} onward={onward} />}
+      {(detail) => <TaskPane detail={detail} task={task} onDone={onDone} onClose={onClose} onward={onward} untitled />}
     </Loaded>
   );
 }

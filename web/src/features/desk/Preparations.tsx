@@ -133,6 +133,7 @@ function AnswerDrawer({ opened, onClose }: { opened?: Opened; onClose: () => voi
       open={Boolean(opened)}
       onClose={onClose}
       size={size}
+      className="act-drawer"
       title={opened?.preparing ? "代拟意见" : "审阅签发"}
       destroyOnHidden
       mask={{ closable: false }}

@@ -25,6 +25,9 @@ describe("the way through the desk", () => {
     expect(adjacentTasks(rows, "c")).toEqual({ before: "a", after: "e" }); // which can be refused
     expect(adjacentTasks(rows, "e")).toEqual({ before: "c", after: undefined });
   });
+  it("does not move on into a task that is answered only on occasion", () => {
+    expect(adjacentTasks([row("a"), row("b", { optional: true }), row("c")], "a").after).toBe("c");
+  });
   it("begins with the first when a task is not in the list", () => {
     expect(adjacentTasks(rows, "z").after).toBe("a");
   });

@@ -1,10 +1,10 @@
 import { ApiError, errorMessage } from "../../api/errors";
 import type { ActionOffer, TaskRow } from "../../api/types";
 
-/** The tasks before and after one that can be decided too. */
+/** The tasks before and after one that can be decided too. An optional task is passed over: it is answered only on occasion. */
 export function adjacentTasks(rows: TaskRow[], task: string | undefined): { before?: string; after?: string } {
   const at = rows.findIndex((r) => r.task.id === task);
-  const open = (r: TaskRow) => r.task.id !== task && canAnswer(r);
+  const open = (r: TaskRow) => r.task.id !== task && !r.task.optional && canAnswer(r);
   return {
     before: rows.slice(0, Math.max(at, 0)).filter(open).at(-1)?.task.id,
     after: rows.slice(at + 1).find(open)?.task.id,

@@ -6,21 +6,12 @@ import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
 import type { SlotProps } from "../../app/feature";
 import { useElection } from "./api";
-import { BallotResult } from "./BallotResult";
 import "./elections.css";
 
-/** What a witness needs beside the answer: the result with its doubts, and the choice of stations to count again. */
-export default function WitnessBrief({ detail, answer }: SlotProps["answerBrief"]) {
+/** The choice of the stations that a witness has counted again. */
+export default function WitnessBrief({ detail }: SlotProps["answerBrief"]) {
   const ballot = useElection(detail.case.number).data?.ballots.at(-1);
-  if (!ballot?.result) {
-    return null;
-  }
-  return (
-    <div className="stack">
-      {answer === "object" && ballot.sheets.length > 1 && <RecountChoice number={detail.case.number} ballot={ballot} />}
-      <BallotResult result={ballot.result} />
-    </div>
-  );
+  return ballot?.result && ballot.sheets.length > 1 && <RecountChoice number={detail.case.number} ballot={ballot} />;
 }
 
 function RecountChoice({ number, ballot }: { number: string; ballot: ElectionBallot }) {

@@ -31,8 +31,12 @@ export const elections: Feature = {
     rows: lazy(() => import("./picker/RowsWidget")),
   },
   slots: {
+    deskPanels: {
+      when: ({ me }) => me.posts.some((p) => ["election.committee", "vote.witness", "street.office"].includes(p.role)),
+      Component: lazy(() => import("./SecondEntries")),
+    },
     answerBrief: {
-      when: ({ detail, stage }) => hasElection(detail) && stage === "witness",
+      when: ({ detail, stage, answer }) => hasElection(detail) && stage === "witness" && answer === "object",
       Component: lazy(() => import("./WitnessBrief")),
     },
     casePanels: {

@@ -20,8 +20,7 @@ const order = { block: 0, warn: 1, ok: 2 };
 
 interface Props {
   check: { data: Check | undefined; error: unknown; isPending: boolean; isFetching: boolean; refetch: () => unknown };
-  /** Somebody has tried to file the form: what is still empty is said one by one. */
-  tried: boolean;
+  isPremature: (finding: Finding) => boolean;
   elsewhere: string[];
   /** Before the judgement, and after its plan. */
   above: ReactNode;
@@ -29,7 +28,7 @@ interface Props {
 }
 
 /** The running check: what stands against the form, what the lists say, the money, and who will act when. */
-export function CheckPanel({ check, tried, elsewhere, above, below }: Props) {
+export function CheckPanel({ check, isPremature, elsewhere, above, below }: Props) {
   return (
     <aside className="check" aria-label="校核结果" aria-busy={check.isFetching}>
       {above}
@@ -38,7 +37,8 @@ export function CheckPanel({ check, tried, elsewhere, above, below }: Props) {
           <>
             <section className="panel panel-pad stack">
               <h2>校核</h2>
-              <Findings findings={result.findings} tried={tried} />
+              {result.findings.length === 0 && <p className="muted">没有发现问题。</p>}
+              <FindingList findings={result.findings} isPremature={isPremature} />
             </section>
             {result.hits.length > 0 && <Hits hits={result.hits} />}
             {result.money && (
@@ -64,25 +64,25 @@ export function CheckPanel({ check, tried, elsewhere, above, below }: Props) {
   );
 }
 
-/** What the form says first; what is merely not filled in yet is folded away until somebody tries to file it. */
-function Findings({ findings, tried }: { findings: Finding[]; tried: boolean }) {
+interface ListProps {
+  findings: Finding[];
+  isPremature: (finding: Finding) => boolean;
+}
+
+/** The findings of a check, the gravest first. Those about what is merely not filled in yet are folded into one line. */
+export function FindingList({ findings, isPremature }: ListProps) {
   const sorted = [...findings].sort((a, b) => rank(a) - rank(b));
-  const empty = (f: Finding) => f.level === "block" && f.code.startsWith("form.");
-  const first = tried ? sorted : sorted.filter((f) => !empty(f));
-  const later = tried ? [] : sorted.filter(empty);
+  const later = sorted.filter(isPremature);
   const items = (of: Finding[]) =>
     of.map((f) => <FindingItem key={f.code + (f.field ?? "") + f.message} finding={f} />);
   return (
     <>
-      {findings.length === 0 && <p className="muted">没有发现问题。</p>}
       <ul className="findings" aria-live="polite">
-        {items(first)}
+        {items(sorted.filter((f) => !later.includes(f)))}
       </ul>
       {later.length > 0 && (
         <details>
-          <summary>
-            {first.some((f) => f.level === "block") ? "除了上面的，" : ""}还有 {later.length} 处要填写
-          </summary>
+          <summary>还有 {later.length} 处没有填</summary>
           <ul className="findings">{items(later)}</ul>
         </details>
       )}
@@ -140,10 +140,7 @@ function Plan({ plan }: { plan: Check["plan"] }) {
   return (
     <section className="panel panel-pad stack">
       <h2>如果现在提交</h2>
-      <p className="muted">
-        按每一步用足期限推算，实际可能更早。
-        {plan.some((p) => p.provisional) && "「暂定」的跨入了尚未公布放假安排的年份，公布后可能改变。"}
-      </p>
+      <p className="muted">按每一步用足期限推算，实际可能更早。</p>
       <ol className="plan">
         {plan.map((p, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stage may come twice in a plan, its place is what it is

@@ -12,7 +12,7 @@ import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { preventSubmitOnEnter } from "../../lib/enter";
-import { currentFindings, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
+import { currentFindings, isPremature, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
 import { FormForecast } from "../forecast/FormForecast";
@@ -108,6 +108,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
   const stops = blocks.filter((f) => f.stops);
+  const isTyped = Boolean(opened ?? preparation) || draft.state.is !== "fresh" || unsaved;
   const listed = stops.length > 0 ? stops : tried ? blocks : [];
 
   const file = useMutation({
@@ -234,7 +235,10 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
             <div id="submit-why" aria-live="polite">
               {uploading && <p>附件正在上传，完成后即可提交。</p>}
               {!judgement && !check.error && <p className="muted">正在校核…</p>}
-              {blocks.length > 0 && (
+              {blocks.length > 0 && listed.length === 0 && (
+                <p className="muted">还有 {blocks.length} 处要填写或修改。</p>
+              )}
+              {listed.length > 0 && (
                 <>
                   <p>{stops.length > 0 ? "这件事不能申请：" : `还不能提交，有 ${blocks.length} 处需要填写或修改。`}</p>
                   <ul className={stops.length > 0 ? "why-list why-stop" : "why-list"}>
@@ -255,7 +259,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         </form>
         <CheckPanel
           check={{ ...check, data: judgement }}
-          tried={tried}
+          isPremature={(f) => !tried && isPremature(f, form, isTyped)}
           elsewhere={procedure.elsewhere ?? []}
           above={
             <Earlier procedure={procedure} form={form} onTake={(some) => setForm((now) => ({ ...now, ...some }))} />

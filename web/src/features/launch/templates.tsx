@@ -10,8 +10,9 @@ import { type ReactNode, useState } from "react";
 import type { FormData } from "../../api/types";
 import { useMe } from "../../app/session";
 import { useUnitName } from "../../components/useUnitName";
-import { type FieldSchema, isAsked, isSetTable, lineOf, sectionsOf, totalsOf } from "../../lib/form";
+import { type FieldSchema, isSetTable, lineOf, totalsOf } from "../../lib/form";
 import { formatYuan } from "../../lib/money";
+import { arrangeSections } from "./arrange";
 import { ComputedField } from "./ComputedField";
 import type { FormFieldsContext } from "./context";
 import { Referral } from "./Referral";
@@ -111,34 +112,43 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
     const checks = inner.every((s) => typeof s !== "boolean" && s.type === "boolean");
     return <div className={checks ? "check-grid" : "form-fields"}>{properties.map((p) => p.content)}</div>;
   }
-  const { procedure, form, wrong, only } = context;
+  const { procedure, form, wrong, errors, only, number } = context;
+  const content = (field: string) => properties.find((p) => p.name === field)?.content;
   if (only) {
-    return properties.find((p) => p.name === only)?.content;
+    return content(only);
   }
-  const { settled, widgets } = procedure.ui;
-  const drawn = (f: string) => isAsked(f, form, procedure.ui) && !settled?.includes(f) && widgets?.[f] !== "none";
-  const sections = sectionsOf(procedure.schema, procedure.ui)
-    .map((s) => ({ ...s, fields: s.fields.filter(drawn) }))
-    .filter((s) => s.fields.length > 0);
+  const { main, earlier } = arrangeSections(procedure.schema, procedure.ui, form);
+  const faulty = [...wrong, ...errors.map((e) => e.field ?? "")].map((path) => path.split(".")[0]);
+  const isWrong = (fields: string[]) => fields.some((f) => faulty.includes(f));
   return (
     <>
-      {sections.map((s, i) => {
+      {main.map((s, i) => {
         const { fields } = s;
         const begun = (f: string) => (procedure.schema as FieldSchema).properties?.[f]?.default;
         const filled = !s.line && fields.some((f) => form[f] !== undefined && form[f] !== "" && form[f] !== begun(f));
         return (
           <Section
-            key={s.title}
-            title={`${i + 1}. ${s.title}`}
+            key={s.key}
+            title={number ? s.title : `${i + 1}. ${s.title}`}
             help={s.help}
             line={s.line && lineOf(s.line, procedure.schema as FieldSchema, form)}
-            wrong={fields.some((f) => wrong.includes(f))}
+            wrong={isWrong(fields)}
             collapsed={s.collapsed && !filled}
           >
-            {fields.map((f) => properties.find((p) => p.name === f)?.content)}
+            {fields.map(content)}
           </Section>
         );
       })}
+      {earlier.length > 0 && (
+        <Section
+          title="前面填过的，需要时再改"
+          line={earlier.map((s) => s.title).join("、")}
+          wrong={isWrong(earlier.flatMap((s) => s.fields))}
+          collapsed
+        >
+          {earlier.flatMap((s) => s.fields).map(content)}
+        </Section>
+      )}
     </>
   );
 }
@@ -172,6 +182,9 @@ interface SectionProps {
 function Section({ title, help, collapsed, line, wrong, children }: SectionProps) {
   const [unfolded, setOpen] = useState(!collapsed);
   const open = unfolded || wrong;
+  if (wrong && !unfolded) {
+    setOpen(true); // it stays open while the fault is mended
+  }
   return (
     <section className="panel form-section" aria-label={title}>
       {collapsed === undefined ? (
@@ -230,6 +243,7 @@ export function ArrayItemTemplate({
   index,
   buttonsProps,
   registry,
+  schema,
 }: ArrayFieldItemTemplateProps<FormData[], RJSFSchema>) {
   const { hasRemove, onRemoveItem, hasMoveUp, onMoveUpItem, hasMoveDown, onMoveDownItem } = buttonsProps;
   const { widgets } = (registry.formContext as FormFieldsContext).procedure.ui;
@@ -239,7 +253,10 @@ export function ArrayItemTemplate({
   }
   const name = `第 ${index + 1} ${widgets?.[String(table)] === "table" ? "行" : "项"}`;
   return (
-    <section className="form-item" aria-label={name}>
+    <section
+      className={fitsOneLine(schema as FieldSchema) ? "form-item form-line-item" : "form-item"}
+      aria-label={name}
+    >
       <div className="row form-item-head">
         <strong>{name}</strong>
         <span className="row">
@@ -263,4 +280,10 @@ export function ArrayItemTemplate({
       {children}
     </section>
   );
+}
+
+/** Whether the items of a list are a short name and a number, as the votes of a count are. */
+function fitsOneLine({ properties = {} }: FieldSchema): boolean {
+  const columns = Object.values(properties);
+  return columns.length === 2 && columns.every((c) => c.type === "integer" || (c.maxLength ?? Infinity) <= 60);
 }

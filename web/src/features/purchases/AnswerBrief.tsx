@@ -5,12 +5,17 @@ import EvaluationPanel from "./evaluation/EvaluationPanel";
 import { followsEvaluation } from "./evaluation/stages";
 import PlacementBrief from "./notices/PlacementBrief";
 
-/** What whoever answers a task of a purchase reads first: warnings about its notices, the evaluation, and the papers of the stage. */
+/** What whoever answers a task of a purchase reads beside its brief: warnings about its notices, the marks, and the papers of the stage. */
 export default function AnswerBrief(props: SlotProps["answerBrief"]) {
   return (
     <>
       {props.detail.case.kind === "purchase" && <PlacementBrief {...props} />}
-      {followsEvaluation(props.detail, props.stage) && <EvaluationPanel detail={props.detail} />}
+      {followsEvaluation(props.detail, props.stage) && (
+        <details>
+          <summary>评分明细</summary>
+          <EvaluationPanel detail={props.detail} />
+        </details>
+      )}
       {stageDocuments(props.detail, props.stage) && <TaskDocuments {...props} />}
     </>
   );

@@ -33,7 +33,7 @@ export default function TaskDocuments({ detail, stage = "", answer, opinion, for
       {recorded && <DocumentList number={number} kinds={recorded} />}
       {drafts && (
         <>
-          <p className="muted">按现在填写的内容生成草稿，可以下载、打印。办理以后，正式的在「文书」里，不用上传。</p>
+          <p className="muted">按现在填写的内容生成，不用上传。</p>
           <span className="document-buttons">
             {drafts.map(([kind, name]) => (
               <Button

@@ -1,0 +1,135 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Summary is a case with its result and the changes of its form, as the approval form (审批表) prints it.
+type Summary struct {
+	CaseDetail
+	Brief   procedure.Brief // without Fields, all fields are printed
+	Changes []FormChange    // newest first
+}
+
+// Summarize returns the summary of a case, as the session may read it.
+func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error) {
+	d, err := s.Detail(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	summary := Summary{CaseDetail: *d}
+	if summary.Brief, err = s.loadBrief(ctx, m, d.Filing, ""); err != nil {
+		return nil, err
+	}
+	summary.Changes, err = s.listFormChanges(ctx, m, d.Filing)
+	return &summary, err
+}
+
+// addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. d must be without the
+// fields that the user may not read.
+func (s *Service) addBriefs(ctx context.Context, m Loaded, d *CaseDetail, isWanted func(TaskView) bool) error {
+	isOpen := func(t TaskView) bool { return t.Unfinished() && t.Stage != procedure.ConfirmationStage && isWanted(t) }
+	if !slices.ContainsFunc(d.Tasks, isOpen) {
+		return nil
+	}
+	changes, err := s.listFormChanges(ctx, m, d.Filing)
+	if err != nil {
+		return err
+	}
+	byStage := map[string]procedure.Brief{}
+	for i, t := range d.Tasks {
+		if !isOpen(t) {
+			continue
+		}
+		brief, loaded := byStage[t.Stage]
+		if !loaded {
+			if brief, err = s.loadBrief(ctx, m, d.Filing, t.Stage); err != nil {
+				return err
+			}
+			byStage[t.Stage] = brief
+		}
+		seen := m.lastAnswerOf(t.Holder)
+		if s.Intakes[m.Case.Kind].Shows == nil {
+			brief.Fields = m.listUnseenFields(d.Filing, seen)
+		}
+		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task))
+		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
+	}
+	return nil
+}
+
+// loadBrief returns what the procedure and its module name for a stage; the empty stage is the approval form.
+func (s *Service) loadBrief(ctx context.Context, m Loaded, filing FilingView, stage string) (b procedure.Brief, err error) {
+	intake := s.Intakes[m.Case.Kind]
+	if intake.Brief != nil {
+		in := procedure.Briefing{Number: m.Case.Number, Stage: stage, Form: filing.Form, Today: calendar.DateOf(m.now)}
+		if in.Events, err = s.Reader.Events(ctx, m.Case.Number, 0, 0); err != nil {
+			return b, err
+		}
+		if b, err = intake.Brief(ctx, in); err != nil {
+			return b, err
+		}
+	}
+	b.Fields = intake.Shows[stage]
+	if complete := s.extension(m.proc).Brief; complete != nil {
+		err = complete(ctx, m.Case, stage, &b)
+	}
+	return b, err
+}
+
+// lastAnswerOf returns the event with which a post last answered a task of the case, or 0.
+func (m Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
+	for _, t := range m.Tasks {
+		if t.State == record.TaskDone && t.Holder.Unit == post.Unit && t.Holder.Role == post.Role && t.Holder.User == post.User {
+			seq = max(seq, t.Seq)
+		}
+	}
+	return seq
+}
+
+// listUnseenFields returns the fields of the application, and those whose values were entered after the event seen.
+func (m Loaded) listUnseenFields(filing FilingView, seen int64) []string {
+	now := decodeFields(filing.Form)
+	was := now
+	for i, v := range filing.Versions {
+		if i == 0 || v.Seq <= seen {
+			was = decodeFields(v.Form)
+		}
+	}
+	fields := m.proc.Writable("")
+	for field, value := range now {
+		if !procedure.IsSameJSON(was[field], value) {
+			fields = record.AppendOnce(fields, field)
+		}
+	}
+	fields = slices.DeleteFunc(fields, func(field string) bool { return now[field] == nil })
+	slices.Sort(fields)
+	return fields
+}
+
+func decodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
+	_ = json.Unmarshal(form, &fields) // a stored form is an object
+	return fields
+}
+
+// listWarnings returns the doubts that the record has kept with earlier answers. A task with a choice of answers also gets the warnings
+// on the application, until the case has published a notice or is being carried out.
+func listWarnings(d *CaseDetail, t record.Task) (found procedure.Findings) {
+	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
+		found = append(found, d.Filing.Warnings...)
+	}
+	for _, doubt := range d.Warnings {
+		found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
+	}
+	return found
+}

@@ -1,0 +1,70 @@
+package caseforms
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+type resultTable struct {
+	Title string      `doc:"表题" help:"表的标题，可能是空的"`
+	Heads []resultRow `doc:"表头" help:"各列的名称，只有一行"`
+	Rows  []resultRow `doc:"各行" help:"表的各行"`
+}
+
+// resultRow is a row of a result table. A template has a fixed number of columns, so the last cells may be empty.
+type resultRow struct {
+	First  string `doc:"第一列" help:"第一列的内容"`
+	Second string `doc:"第二列" help:"第二列的内容"`
+	Third  string `doc:"第三列" help:"第三列的内容"`
+	Fourth string `doc:"第四列" help:"第四列的内容"`
+}
+
+type correction struct {
+	Version int      `doc:"版次" help:"改成了第几版"`
+	By      string   `doc:"修改人" help:"更改的人"`
+	At      string   `doc:"时间" help:"更改的时间"`
+	Why     string   `doc:"原因" help:"更改时写的意见或者理由"`
+	Changes []change `doc:"改动" help:"改了的各栏"`
+}
+
+type change struct {
+	Title  string `doc:"名称" help:"栏目的名称"`
+	Before string `doc:"原来" help:"改以前的内容"`
+	After  string `doc:"改为" help:"改以后的内容"`
+}
+
+// addResult sets the result, its tables and its warnings from the brief of the whole case.
+func (a *approval) addResult(b procedure.Brief) {
+	a.Result = strings.TrimSpace(b.Headline + "\n" + b.Note)
+	for _, t := range b.Tables {
+		heads := procedure.Map(t.Columns, func(c procedure.BriefColumn) string { return c.Title })
+		table := resultTable{Title: t.Title, Heads: []resultRow{newResultRow(append(heads, t.BarHead))}}
+		for _, row := range t.Rows {
+			table.Rows = append(table.Rows, newResultRow(row.Cells))
+		}
+		a.Tables = append(a.Tables, table)
+	}
+	for _, f := range b.Findings {
+		if f.Level == procedure.Warn {
+			a.Findings = append(a.Findings, f.Message)
+		}
+	}
+}
+
+func newResultRow(cells []string) resultRow {
+	cells = slices.Concat(cells, make([]string, 4))
+	return resultRow{cells[0], cells[1], cells[2], cells[3]}
+}
+
+// listCorrections converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
+func listCorrections(changes []cases.FormChange) (all []correction) {
+	for _, c := range slices.Backward(changes) {
+		values := procedure.Map(c.Values, func(v procedure.ChangedValue) change { return change{v.Title, cmp.Or(v.Was, "—"), v.Now} })
+		all = append(all, correction{Version: c.Version, By: c.By, At: formatMoment(c.At), Why: c.Why, Changes: values})
+	}
+	return all
+}

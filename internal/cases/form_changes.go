@@ -1,0 +1,186 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// FormChange is an answer or a correction that has replaced values of a case's form.
+type FormChange struct {
+	Version int                      `json:"version" doc:"of the form, from 2"`
+	At      time.Time                `json:"at"`
+	By      string                   `json:"by"`
+	How     string                   `json:"how" doc:"更正, or the title of the step"`
+	Why     string                   `json:"why,omitempty"`
+	Values  []procedure.ChangedValue `json:"values" doc:"was is empty for items that were added to a list"`
+	Seen    bool                     `json:"seen,omitempty" doc:"the task's post has made it, or has answered since"`
+
+	seq int64
+}
+
+// markSeen returns a copy of changes in which those up to the event seen are marked.
+func markSeen(changes []FormChange, seen int64) []FormChange {
+	return procedure.Map(changes, func(c FormChange) FormChange {
+		c.Seen = c.seq <= seen
+		return c
+	})
+}
+
+// listFormChanges returns the changes between the versions of a form, newest first. What a step has only filled in is no change.
+// filing must be without the fields that the user may not read.
+func (s *Service) listFormChanges(ctx context.Context, m Loaded, filing FilingView) (all []FormChange, err error) {
+	layout := readFormLayout(filing)
+	for i := len(filing.Versions) - 1; i > 0; i-- {
+		v := filing.Versions[i]
+		was, now := layout.withDefaults(filing.Versions[i-1].Form), layout.withDefaults(v.Form)
+		var values []procedure.ChangedValue
+		for _, field := range m.listReplacedFields(v, was, now) {
+			values = append(values, m.describeReplacement(layout, field, was[field], now[field])...)
+		}
+		if len(values) == 0 {
+			continue
+		}
+		change := FormChange{Version: v.Version, At: v.At, By: v.By, Values: values, seq: v.Seq}
+		if change.How, change.Why, err = s.loadReason(ctx, m, v); err != nil {
+			return nil, err
+		}
+		all = append(all, change)
+	}
+	return all, nil
+}
+
+// listReplacedFields returns the fields that the version v has changed. A correction, an amendment and a resubmitted application
+// change whatever differs. Another answer changes neither an empty field, nor one that its stage asks for the first time or anew.
+func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]json.RawMessage) []string {
+	stage, _ := m.proc.Stage(v.Stage)
+	amends := v.Correction || stage.Optional || stage.Decides || rewritesApplication(stage)
+	isRepeated := slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
+		return t.Stage == v.Stage && t.Round > 1 && !t.OpenedAt.After(v.At)
+	})
+	// A definition's stage starts again from its former values. One in Go that is Anew records another meeting or opening.
+	replacesOwn := isRepeated && (!stage.Anew || m.proc.Definition != "")
+	fields := slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(now)))))
+	return slices.DeleteFunc(fields, func(field string) bool {
+		switch {
+		case procedure.IsSameJSON(was[field], now[field]), m.proc.Definition == "" && slices.Contains(m.proc.Computed, field):
+			return true
+		case strings.HasPrefix(field, procedure.TablePrefix): // each answer adds the row of its unit or period
+			return !v.Correction
+		case amends:
+			return false
+		}
+		return was[field] == nil || slices.Contains(stage.Asks, field) && !replacesOwn
+	})
+}
+
+// describeReplacement returns how a field's value has changed, in words. Of a list that has grown or shrunk it names only the items
+// that differ.
+func (m Loaded) describeReplacement(layout formLayout, field string, was, now json.RawMessage) []procedure.ChangedValue {
+	title := cmp.Or(layout.Properties[field].Title, field)
+	var old, current []json.RawMessage
+	areLists := json.Unmarshal(was, &old) == nil && json.Unmarshal(now, &current) == nil
+	if layout.Widgets[field] == string(procedure.FieldFile) {
+		return []procedure.ChangedValue{{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"}}
+	}
+	if !areLists || len(old) == len(current) || len(old) == 0 || len(current) == 0 {
+		return m.describeChanges(formOf(field, was), formOf(field, now), nil)
+	}
+	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
+	change := procedure.ChangedValue{Field: field, Title: title, Was: m.nameItems(field, removed), Now: m.nameItems(field, added)}
+	switch {
+	case len(removed) == 0:
+		change.Now = "增加 " + change.Now
+	case len(added) == 0:
+		change.Now = "删去"
+	}
+	if kept := len(old) - len(removed); kept > 0 {
+		change.Now += fmt.Sprintf("（其余 %d 项不变）", kept)
+	}
+	return []procedure.ChangedValue{change}
+}
+
+// nameItems returns some items of a list field in words, rows by their names if they have any; "" if there are none.
+func (m Loaded) nameItems(field string, items []json.RawMessage) string {
+	named := procedure.Map(items, func(item json.RawMessage) json.RawMessage {
+		if name := decodeFields(item)["name"]; name != nil {
+			return name
+		}
+		return item
+	})
+	list, _ := json.Marshal(named) // the items are valid JSON
+	texts := procedure.Map(m.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
+	return strings.Join(texts, "、")
+}
+
+func itemsNotIn(items, others []json.RawMessage) []json.RawMessage {
+	return slices.DeleteFunc(slices.Clone(items), func(item json.RawMessage) bool {
+		return slices.ContainsFunc(others, func(other json.RawMessage) bool { return procedure.IsSameJSON(item, other) })
+	})
+}
+
+func countFiles(value json.RawMessage) string {
+	var ids []string
+	_ = json.Unmarshal(value, &ids) // an absent value has none
+	return fmt.Sprintf("%d 份", len(ids))
+}
+
+// formOf returns a form that has only one field.
+func formOf(field string, value json.RawMessage) json.RawMessage {
+	form, _ := json.Marshal(map[string]json.RawMessage{field: value}) // the value is valid JSON, or absent
+	return form
+}
+
+// loadReason returns the step that has brought a version of the form, and the opinion or the reason that came with it.
+func (s *Service) loadReason(ctx context.Context, m Loaded, v record.FormVersion) (how, why string, err error) {
+	events, err := s.Reader.Events(ctx, m.Case.Number, v.Seq-1, 1)
+	if err != nil || len(events) == 0 {
+		return "", "", err
+	}
+	made, isCorrection := events[0].AsCorrected()
+	if !isCorrection {
+		t := m.findTask(answeredTask(events[0]))
+		return t.Title, t.Opinion, nil
+	}
+	if made.Proposal != 0 {
+		if events, err = s.Reader.Events(ctx, m.Case.Number, made.Proposal-1, 1); err != nil || len(events) == 0 {
+			return "", "", err
+		}
+	}
+	return "更正", events[0].Note, nil
+}
+
+// formLayout is what comparing two forms needs of their schema and their layout hints.
+type formLayout struct {
+	Properties map[string]struct {
+		Title   string
+		Default json.RawMessage
+	}
+	Widgets map[string]string
+}
+
+func readFormLayout(filing FilingView) (layout formLayout) {
+	_ = json.Unmarshal(filing.Schema, &layout) // a procedure that has left the catalogue has neither
+	_ = json.Unmarshal(filing.UI, &layout)
+	return layout
+}
+
+// withDefaults decodes a form and fills in the defaults, because a form without a field says the same as one that has its default.
+func (l formLayout) withDefaults(form json.RawMessage) map[string]json.RawMessage {
+	fields := map[string]json.RawMessage{}
+	for name, field := range l.Properties {
+		if field.Default != nil {
+			fields[name] = field.Default
+		}
+	}
+	maps.Copy(fields, decodeFields(form))
+	return fields
+}

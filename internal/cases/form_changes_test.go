@@ -1,0 +1,43 @@
+package cases
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestAChangedListNamesOnlyTheItemsThatDiffer(t *testing.T) {
+	t.Parallel()
+	filing := FilingView{
+		Schema: []byte(`{"properties":{"people":{"title":"候选人"},"scan":{"title":"户口簿"}}}`), UI: []byte(`{"widgets":{"scan":"file"}}`),
+	}
+	m := Loaded{who: &access.Principal{}, proc: procedure.Procedure{Schema: filing.Schema, UI: filing.UI}}
+	for _, c := range []struct{ field, was, now, wantWas, wantNow string }{
+		{"people", `[{"name":"甲"},{"name":"乙","sex":"male"}]`, `[{"name":"甲"}]`, "乙", "删去（其余 1 项不变）"},
+		{"people", `["甲"]`, `["甲","乙","丙"]`, "", "增加 乙、丙（其余 1 项不变）"},
+		{"scan", `["f1"]`, `["f2"]`, "1 份", "1 份（换了文件）"},
+	} {
+		got := m.describeReplacement(readFormLayout(filing), c.field, json.RawMessage(c.was), json.RawMessage(c.now))
+		require.Len(t, got, 1)
+		require.Equal(t, []string{c.wantWas, c.wantNow}, []string{got[0].Was, got[0].Now})
+	}
+}
+
+func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
+	t.Parallel()
+	m := Loaded{proc: procedure.Procedure{
+		Schema: []byte(`{"properties":{"what":{},"visit":{},"cost":{}}}`),
+		Stages: []procedure.Stage{
+			{Name: "visit", Editing: procedure.Editing{Asks: []string{"visit"}}}, {Name: "cost", Editing: procedure.Editing{Asks: []string{"cost"}}},
+		},
+	}}
+	filing := FilingView{Form: []byte(`{"what":"a","visit":"b","cost":3}`)}
+	filing.Versions = []record.FormVersion{{Form: []byte(`{"what":"a"}`)}, {Seq: 5, Form: []byte(`{"what":"a","visit":"b"}`)}, {Seq: 9, Form: filing.Form}}
+	require.Equal(t, []string{"cost", "visit", "what"}, m.listUnseenFields(filing, 0))
+	require.Equal(t, []string{"cost", "what"}, m.listUnseenFields(filing, 5))
+}

@@ -1,0 +1,36 @@
+package admission
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+)
+
+// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
+func shownFields() map[string][]string {
+	burden := []string{"content", "communities", "start", "end", "person_days", "fen", "payer", "demands", "systems"}
+	weighed := append([]string{"legal", "need", "term", "not_negative", "reapplies", "new_facts"}, burden...)
+	return map[string][]string{
+		FormalReview.Name: weighed, JointReview.Name: weighed, Decision.Name: weighed,
+		StreetHearing.Name: burden, CommunityHearing.Name: burden, Inquiry.Name: burden,
+		Funding.Name:  {"communities", "fen", "payer"},
+		Handover.Name: {"content", "start", "fen", "payer", "training", "contact"},
+		Progress.Name: {"content", "end", "person_days"},
+	}
+}
+
+// brief returns the condition on which the joint meeting has admitted the work, which binds every later task.
+func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+	var h procedure.History
+	if err := h.Fold(in.Events, nil); err != nil {
+		return b, err
+	}
+	for _, decided := range h.Exits {
+		if decided.Stage == Decision.Name && decided.Answer == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
+			b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
+		} else if decided.Stage == Decision.Name {
+			b = procedure.Brief{}
+		}
+	}
+	return b, nil
+}

@@ -1,0 +1,47 @@
+package catalog
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gongzhi/procedure"
+)
+
+// isDeciding reports whether the holder of a stage chooses between answers. Giving a step up is no such choice.
+func isDeciding(s procedure.Stage) bool {
+	verdicts := slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == procedure.Abandon })
+	return len(verdicts) > 1
+}
+
+// shownByResult are the deciding stages that need no field, because the procedure's Brief or its module's gives them a result.
+var shownByResult = map[procedure.Kind][]string{
+	"election":    {"vetting", "revetting", "witness", "arrange"},
+	"by-election": {"vetting", "revetting", "witness", "arrange"},
+	"recall":      {"witness"},
+	"purchase":    {"decide", "signed"},
+	"grant":       {"objections"},
+}
+
+func TestConformance_EveryDecidingStageNamesWhatItShows(t *testing.T) {
+	t.Parallel()
+	intakes := Intakes(nil)
+	for _, p := range All() {
+		shows := intakes[p.Kind].Shows
+		titles, _ := p.Fields()
+		for _, s := range p.Stages {
+			if isDeciding(s) && len(shows[s.Name]) == 0 {
+				assert.Contains(t, shownByResult[p.Kind], s.Name, "%s names nothing for this stage", p.Kind)
+			}
+		}
+		for stage, fields := range shows {
+			if _, known := p.Stage(stage); stage != "" {
+				assert.True(t, known, "%s has no stage %s", p.Kind, stage)
+			}
+			for _, field := range fields {
+				assert.Contains(t, titles, field, "%s, stage %q", p.Kind, stage)
+			}
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package election
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
+func (i Shared) shownFields() map[string][]string {
+	stations := []string{"day", "hours", "stations", "added"}
+	shows := map[string][]string{
+		Objections.Name: {"voters"}, Nomination.Name: {"chairs", "vices", "members"},
+		Final.Name: {"ranking", "unfit"}, Renomination.Name: {"withdrawn", "deceased", "unfit"},
+		Count.Name: stations, AddStation.Name: stations, SuspendPoll.Name: stations, PollRuling.Name: {"day", "hours", "seal"},
+		VoidBox.Name: stations, Repoll.Name: stations, RevokeBox.Name: stations,
+		Review.Name: {"barred"},
+		"":          {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "barred", "supervisors"},
+	}
+	if i.partial {
+		shows[""] = []string{"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "barred"}
+	}
+	return shows
+}
+
+// brief returns the nominees to the stages that decide on them, and the result of the ballots to those that follow a count. The
+// elections feature adds what only its own tables have: the objections to the roll, and the count that awaits its witness.
+func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+	f, err := i.parse(in.Form)
+	if err != nil {
+		return b, err
+	}
+	s, err := Fold(in.Events)
+	if err != nil {
+		return b, err
+	}
+	switch in.Stage {
+	case Vetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, Meeting.Name:
+		return f.briefOfNominees(), nil
+	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, WriteInVetting.Name, Bar.Name, Handover.Name, "":
+		return s.Brief(f.Mode), nil
+	case Review.Name:
+		return i.briefOfReview(ctx, in.Number, f, s)
+	}
+	return b, nil
+}
+
+// briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.
+func (f Form) briefOfNominees() (b procedure.Brief) {
+	b.Headline = fmt.Sprintf("名单上有 %d 人，应选 %d 人", len(f.People), f.Chairs+f.Vices+f.Members)
+	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "性别"}, {Title: "由谁提名"}}}
+	for _, contest := range f.contests() {
+		if contest.Short() {
+			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单上只有 %d 人。", contest.Office.Label(), contest.Seats, len(contest.Candidates))
+		}
+		for _, p := range f.People {
+			if p.Office == contest.Office {
+				table.AddRow(p.Office.Label(), p.Name, p.sexTitle(), p.nominatorTitle())
+			}
+		}
+	}
+	for _, p := range f.People {
+		if p.Relative != "" {
+			b.Findings.Warn("election.relative", "", "%s与%s是近亲属，不能同时任职。", p.Name, p.Relative)
+		}
+	}
+	b.AddTable(table)
+	return b
+}
+
+func (p Person) sexTitle() string {
+	if p.Sex == female {
+		return "女"
+	}
+	return "男"
+}
+
+func (p Person) nominatorTitle() string {
+	if p.By == ByParty {
+		return "社区党组织"
+	}
+	return fmt.Sprintf("选民 %d 人联名", p.Signed)
+}
+
+// briefOfReview returns the result with what the street checks before it files it (备案), and the papers to compare it with.
+func (i Shared) briefOfReview(ctx context.Context, number string, f Form, s State) (procedure.Brief, error) {
+	b := s.Brief(f.Mode)
+	if s.HasEntered(Meeting.Name) && !s.met {
+		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")
+	}
+	if last := s.LastCount().Tally; last != nil {
+		if slices.ContainsFunc(last.Result.Seated, func(seat rules.Seated) bool { return slices.Contains(last.Women, seat.Name) }) {
+			b.Findings.Fine("election.woman", "", "有妇女成员")
+		} else {
+			b.Findings.Warn("election.woman", "", "居民委员会里没有妇女成员。")
+		}
+		b.Findings.Fine("election.relatives", "", "申报的近亲属没有同时当选")
+	}
+	rulings, err := RulingsOn(ctx, i, number)
+	for _, r := range rulings {
+		b.Findings.Warn("election.ruling", "", "%s：%s", r.Case, r.Text)
+	}
+	if len(rulings) == 0 {
+		b.Findings.Fine("election.ruling", "", "没有申诉")
+	}
+	b.AddPaper("结果报告单", "election.report", number)
+	b.AddPaper("备案表", "election.filing", number)
+	return b, err
+}

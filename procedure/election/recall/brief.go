@@ -1,0 +1,50 @@
+package recall
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
+func shownFields() map[string][]string {
+	grounds := []string{"people", "reasons", "fresh", "defence"}
+	stations := []string{"day", "hours", "stations", "added"}
+	return map[string][]string{
+		Check.Name: {"received", "people", "reasons", "fresh", "roll_note"}, Defence.Name: grounds, Call.Name: grounds,
+		"count": stations, "poll_ruling": {"day", "hours", "seal"}, "change": {"people", "serving"},
+		"": {"community", "received", "people", "reasons", "by", "signed", "all", "defence", "mode", "voters", "day"},
+	}
+}
+
+// brief returns the share of signatures to the street's check of a petition, and the result of the vote to the stages that follow it.
+func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+	f, err := Parse(in.Form)
+	if err != nil {
+		return procedure.Brief{}, err
+	}
+	switch in.Stage {
+	case Check.Name:
+		return f.briefOfPetition(), nil
+	case Again.Name, "change", "":
+		s, err := Fold(in.Events)
+		return s.Brief(f.Mode), err
+	}
+	return procedure.Brief{}, nil
+}
+
+// briefOfPetition compares the signatures with the share that the law demands. It is empty if the figures cannot be compared.
+func (f Form) briefOfPetition() (b procedure.Brief) {
+	test, err := rules.RecallPetition(f.By, f.Signed, f.All)
+	if err != nil {
+		return b
+	}
+	bar := procedure.BriefBar{Value: test.Part, Need: test.Least(test.Whole), Total: test.Whole}
+	table := procedure.NewTestTable()
+	table.AddTest(bar, fmt.Sprintf("联名 %s/%s", rules.Thousands(bar.Value), rules.Thousands(bar.Total)), rules.Thousands(bar.Need))
+	b.Headline, b.Note = fmt.Sprintf("联名要求罢免 %d 人", len(f.People)), "联名的是："+f.By.Label()
+	b.AddTable(table)
+	return b
+}

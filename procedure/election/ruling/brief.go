@@ -1,0 +1,42 @@
+package ruling
+
+import (
+	"context"
+	"encoding/json"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages rule on the same points.
+func shownFields(p procedure.Procedure) map[string][]string {
+	points := []string{"points", "scope", "offices", "winners", "ground", "from", "reason"}
+	if p.Kind == electing.Complaint {
+		points = append(points, "by", "received", "accused", "ballot", "appeals")
+	}
+	shows := map[string][]string{}
+	for _, stage := range p.Stages {
+		shows[stage.Name] = points
+	}
+	return shows
+}
+
+// brief returns the announced result of the election that is ruled on, which is public.
+func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+	f, err := Parse(in.Form)
+	if err != nil || f.Election == "" || in.Stage == "" {
+		return b, err
+	}
+	s, err := procedure.ReadState(ctx, i, f.Election, electing.Fold)
+	if err != nil {
+		return b, err
+	}
+	var held struct{ Mode rules.ElectionMode }
+	_ = json.Unmarshal(s.Last.Form, &held) // without a mode, the turnout is counted in people
+	if b = s.Brief(held.Mode); b.Headline != "" {
+		b.Headline = "公布的结果：" + b.Headline
+	}
+	b.AddLink("打开 "+f.Election, "/cases/%s", f.Election)
+	return b, nil
+}

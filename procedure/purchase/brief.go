@@ -1,0 +1,137 @@
+package purchase
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+)
+
+// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
+func shownFields() map[string][]string {
+	plan := []string{"need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "urgent", "lots", "reserve", "kept", "kept_why"}
+	reviewed := append([]string{"qualifications", "survey", "asked", "heard", "deposit", "no_consortia"}, plan...)
+	contract := []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
+	return map[string][]string{
+		Voices.Name: {"need", "communities", "from", "until"}, Need.Name: {"need"},
+		Funding.Name: plan, Counsel.Name: reviewed, General.Name: reviewed, Focused.Name: reviewed,
+		Objections.Name: {"sole", "sole_experts"}, Opening.Name: {"open", "open_at", "place", "ceiling"},
+		Losers.Name: {"deposit"}, Winner.Name: {"deposit"}, Contract.Name: contract, Copy.Name: contract,
+		Opinion.Name: {"need"}, Acceptance.Name: {"need", "parts"}, Rectify.Name: {"checked"}, Payment.Name: {"parts", "advance", "pay_by"},
+		Appraisal.Name: {"until", "renewals", "checked"}, RenewalFunding.Name: {"from", "until", "budget", "budget_line"},
+		Termination.Name: contract, FinalAccount.Name: {"terminated_on", "parts", "advance"}, Performance.Name: {"need", "checked"},
+		"": {"title", "item", "communities", "need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "lots",
+			"contract_no", "signed_on", "parts", "terminated_on"},
+	}
+}
+
+// brief returns the ranking and the price to the stages that follow the evaluation, and why a round has failed to the one that follows that.
+func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+	f, err := Parse(in.Form)
+	if err != nil {
+		return b, err
+	}
+	if in.Stage == Opening.Name {
+		b.Basis = openingBasis(f.Channel)
+	}
+	if !slices.Contains([]string{Again.Name, Award.Name, Notice.Name, Signature.Name, ""}, in.Stage) {
+		return b, nil
+	}
+	s, err := Fold(in.Events)
+	if err != nil {
+		return b, err
+	}
+	switch in.Stage {
+	case Again.Name:
+		b.Headline = strings.TrimSuffix(f.voidReason(s), "。")
+	case Award.Name, Notice.Name:
+		b = f.briefOfEvaluation(s)
+		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
+			b.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
+			b.Note = f.compareWithBudget(offer.Price)
+		}
+	case Signature.Name, "":
+		if result := s.Result(); result.Winner != nil && result.Void.Cause == "" {
+			b = f.briefOfEvaluation(s)
+			b.Headline = fmt.Sprintf("%s供应商：%s，%s 元", f.awardWord(), result.Winner.Supplier, rules.Yuan(result.Winner.Price))
+			b.Note = f.compareWithBudget(result.Winner.Price)
+		}
+	}
+	return b, nil
+}
+
+// openingBasis returns the law under which offers are opened, or "" for a tender, whose articles the stage cites.
+func openingBasis(channel rules.Channel) string {
+	switch {
+	case channel == rules.Tender:
+		return ""
+	case channel == rules.Talks:
+		return lawTalks
+	case UnderProcurementLaw(channel):
+		return "政府采购非招标采购方式管理办法（财政部令第74号）"
+	}
+	return "本平台设定：低于采购限额的，照样登记报价的供应商"
+}
+
+// compareWithBudget returns the method and the budget, and by how much a price stays below that.
+func (f Form) compareWithBudget(price int64) string {
+	text := f.Channel.Label() + "，预算 " + rules.Yuan(f.Budget) + " 元"
+	if price < f.Budget {
+		text += "，报价比预算低 " + rules.Yuan(f.Budget-price) + " 元"
+	}
+	return text
+}
+
+// briefOfEvaluation returns the ranking with its doubts. It is empty for a reader from whose form the offers were removed.
+func (f Form) briefOfEvaluation(s State) procedure.Brief {
+	if len(f.Bidders) == 0 || len(f.Offers) == 0 {
+		return procedure.Brief{}
+	}
+	b := BriefOfStandings(f.standings(s, nil), f.Signs, "供应商", "报价（元）")
+	if f.Meeting.Dissent != "" {
+		b.Findings.Warn("purchase.dissent", "", "评审人员有不同意见：%s", f.Meeting.Dissent)
+	}
+	return b
+}
+
+// BriefOfStandings returns the table of an evaluation by rank, with its ties, low prices, bidders who dropped out and signs of collusion.
+// who and price are the headings of the names and the prices.
+func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, price string) (b procedure.Brief) {
+	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "名次"}, {Title: who, Main: true}, {Title: price, Numeric: true}}}
+	if s.Scored {
+		table.Columns = append(table.Columns, procedure.BriefColumn{Title: "总分", Numeric: true})
+	}
+	for _, row := range s.Ranked() {
+		cells := []string{strconv.Itoa(row.Rank), row.Label, rules.Yuan(row.FinalPrice), row.Total}
+		table.AddRow(cells[:len(table.Columns)]...)
+		if row.Tied {
+			b.Findings.Warn("purchase.tied", "", "%s与别家并列，名次是另行排定的。", row.Label)
+		}
+		if row.Low != "" {
+			b.Findings.Warn("purchase.low", "", "%s的报价过低，请看评审报告里的说明。", row.Label)
+		}
+	}
+	b.AddTable(table)
+	out := procedure.BriefTable{Folded: true, Columns: []procedure.BriefColumn{{Title: who, Main: true}, {Title: "原因"}}}
+	for _, row := range s.Bidders {
+		if row.Status != purchasing.BidValid {
+			out.AddRow(row.Label, cmp.Or(row.Why, row.Status.Title()))
+		}
+	}
+	out.Title = fmt.Sprintf("没有参加排名的 %d 家", len(out.Rows))
+	b.AddTable(out)
+	for _, sign := range signs {
+		verdict := "认定不构成串通"
+		if sign.Decision == purchasing.Colluded {
+			verdict = "认定串通"
+		}
+		b.Findings.Warn("purchase.sign", "", "%s。评审人员%s：%s", sign.Text, verdict, sign.Reason)
+	}
+	return b
+}

@@ -1,0 +1,119 @@
+import type { Task } from "../../api/types";
+import { withBase } from "../../lib/base";
+
+type Brief = NonNullable<Task["brief"]>;
+type Table = NonNullable<Brief["tables"]>[number];
+
+/** The result that a task decides on, with its tables, its papers and the pages on which its work is done. */
+export function BriefResult({ brief: { headline, note, tables = [], links = [] } }: { brief: Brief }) {
+  if (!headline && tables.length + links.length === 0) {
+    return null;
+  }
+  return (
+    <section className="result" aria-label="结果">
+      {headline && <h2>{headline}</h2>}
+      {note && <p className="muted pre">{note}</p>}
+      {tables.map((table) => {
+        const key = `${table.title}${table.columns.map((c) => c.title)}`;
+        return table.folded ? (
+          <details key={key}>
+            <summary>{table.title}</summary>
+            <ResultTable table={table} />
+          </details>
+        ) : (
+          <ResultTable key={key} table={table} caption={table.title} />
+        );
+      })}
+      {links.length > 0 && (
+        <p className="result-links">
+          {links.map(({ label, link }) => (
+            // A tab of its own keeps the answer as it is.
+            <a key={link} href={withBase(link)} target="_blank" rel="noreferrer">
+              {label}
+            </a>
+          ))}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function ResultTable({ table: { columns, rows, bar_head }, caption }: { table: Table; caption?: string }) {
+  const hasBars = rows.some((row) => row.bar);
+  return (
+    <table className="result-table">
+      {caption && <caption>{caption}</caption>}
+      <thead>
+        <tr>
+          {columns.map(({ title, numeric }) => (
+            <th key={title} scope="col" className={numeric ? "result-number" : undefined}>
+              {title}
+            </th>
+          ))}
+          {hasBars && (
+            <th scope="col" className="result-bar">
+              {bar_head ?? <span className="visually-hidden">图示</span>}
+            </th>
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ cells, bar }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two rows may read the same, and rows never move
+          <tr key={at}>
+            {columns.map(({ title, numeric, main }, i) =>
+              main ? (
+                <th key={title} scope="row">
+                  {cells[i]}
+                </th>
+              ) : (
+                <td key={title} className={numeric ? "result-number num" : "muted"}>
+                  {cells[i]}
+                </td>
+              ),
+            )}
+            {hasBars && (
+              <td className="result-bar">
+                {bar && (
+                  <span aria-hidden>
+                    <i style={{ width: share(bar.value, bar.total) }} />
+                    <b style={{ left: share(bar.need, bar.total) }} />
+                  </span>
+                )}
+              </td>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const share = (part: number, total: number) => `${Math.min(100, (100 * part) / Math.max(total, 1))}%`;
+
+/** The doubts in amber, and below them in one line the checks that were passed. */
+export function BriefFindings({ brief: { findings = [] } }: { brief: Brief }) {
+  const texts = (ok: boolean) => [...new Set(findings.filter((f) => (f.level === "ok") === ok).map((f) => f.message))];
+  const [doubts, passed] = [texts(false), texts(true)];
+  if (findings.length === 0) {
+    return null;
+  }
+  const title = doubts.length > 0 ? "请留意" : "系统核对过";
+  return (
+    <section className="said" aria-label={title}>
+      <h3>{title}</h3>
+      {doubts.map((text) => (
+        <p key={text} className="doubt">
+          {text}
+        </p>
+      ))}
+      {passed.length > 0 && (
+        <ul className="passed">
+          {passed.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

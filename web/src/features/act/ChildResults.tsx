@@ -1,0 +1,36 @@
+import { Link } from "react-router";
+import type { CaseDetail } from "../../api/types";
+import { StateTag } from "../../components/Tags";
+
+const listed = 6;
+
+/** How the cases that this one has opened, such as votes, have ended. The latest come first. */
+export function ChildResults({ detail }: { detail: CaseDetail }) {
+  const ended = (detail.family?.children ?? [])
+    .filter((c) => c.closed_at)
+    .sort((a, b) => Date.parse(b.closed_at ?? "") - Date.parse(a.closed_at ?? ""));
+  if (ended.length === 0) {
+    return null;
+  }
+  const item = (c: (typeof ended)[number]) => (
+    <li key={c.number}>
+      <Link to={`/cases/${encodeURIComponent(c.number)}`} target="_blank">
+        {c.title}
+      </Link>{" "}
+      <StateTag state={c.state} name={c.state_name} />
+      <p className="muted">{[c.number, c.result, c.result_note].filter(Boolean).join(" · ")}</p>
+    </li>
+  );
+  return (
+    <section className="said" aria-label="子办件的结果">
+      <h3>子办件的结果</h3>
+      <ul className="said">{ended.slice(0, listed).map(item)}</ul>
+      {ended.length > listed && (
+        <details>
+          <summary>还有 {ended.length - listed} 件</summary>
+          <ul className="said">{ended.slice(listed).map(item)}</ul>
+        </details>
+      )}
+    </section>
+  );
+}

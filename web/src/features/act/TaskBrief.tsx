@@ -1,0 +1,35 @@
+import type { CaseDetail, Task } from "../../api/types";
+import { AskedNote } from "./AskedNote";
+import { BriefFindings, BriefResult } from "./Brief";
+import { ChildResults } from "./ChildResults";
+import { FormChanges } from "./FormChanges";
+import { SetValues } from "./SetValues";
+import { TaskRequest } from "./TaskContext";
+import { TaskFacts } from "./TaskFacts";
+
+interface Props {
+  detail: CaseDetail;
+  task: Task;
+  /** The form of the task's stage stands below. */
+  withForm: boolean;
+}
+
+/** What the decision of a task needs, as the server has named it: the result or the matter, findings, and what has changed. */
+export function TaskBrief({ detail, task, withForm }: Props) {
+  const brief = task.brief ?? {};
+  const stage = detail.procedure.stages.find((s) => s.name === task.stage);
+  const edited = (stage?.asks?.length ? stage.asks : stage?.writes) ?? [];
+  const hasResult = Boolean(brief.tables?.length);
+  return (
+    <>
+      {task.asked && <AskedNote asked={task.asked} detail={detail} />}
+      <TaskRequest task={task} />
+      <BriefResult brief={brief} />
+      {detail.procedure.defined && <ChildResults detail={detail} />}
+      <BriefFindings brief={brief} />
+      <FormChanges changes={task.changes ?? []} />
+      {task.values && <SetValues detail={detail} task={task} />}
+      <TaskFacts detail={detail} named={brief.fields ?? []} edited={withForm ? edited : []} withoutMatter={hasResult} />
+    </>
+  );
+}

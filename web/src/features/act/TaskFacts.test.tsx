@@ -1,0 +1,36 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { keys } from "../../api/keys";
+import type { CaseDetail } from "../../api/types";
+import { TaskFacts } from "./TaskFacts";
+
+function facts(properties: object, form: object, ui = {}, matter: object = { line: "", facts: [] }) {
+  const client = new QueryClient();
+  client.setQueryData(keys.units, [{ code: "01", name: "东关街道" }]);
+  const detail = { filing: { form, schema: { properties }, ui }, matter } as unknown as CaseDetail;
+  return renderToStaticMarkup(
+    <QueryClientProvider client={client}>
+      <TaskFacts detail={detail} named={Object.keys(properties)} edited={[]} />
+    </QueryClientProvider>,
+  ).replace(/<[^>]+>/g, "");
+}
+
+test("a field is shown once, and only when it is filled in", () => {
+  const properties = { budget: { title: "预算金额" }, reason: { title: "理由" } };
+  const matter = { line: "助餐", facts: [{ title: "预算", text: "96 万元", fields: ["budget"] }] };
+  expect(facts(properties, { budget: 960000 }, {}, matter)).toBe("助餐预算96 万元");
+});
+
+test("many communities begin with their number", () => {
+  const form = { communities: Array.from({ length: 13 }, (_, i) => `c${i}`) };
+  const ui = { widgets: { communities: "units:community" } };
+  expect(facts({ communities: { title: "涉及社区", type: "array" } }, form, ui)).toContain("涉及社区共 13 个社区");
+});
+
+test("a group of checkboxes names those that are ticked", () => {
+  const box = (title: string) => ({ type: "boolean", title });
+  const properties = { demands: { title: "另外要求社区", properties: { plaque: box("挂牌"), rank: box("考核排名") } } };
+  expect(facts(properties, { demands: { plaque: false, rank: true } })).toBe("另外要求社区考核排名");
+  expect(facts(properties, { demands: { plaque: false } })).toBe("");
+});

@@ -1,0 +1,92 @@
+import { useState } from "react";
+import type { CaseDetail, Filing } from "../../api/types";
+import { FieldValue } from "../../components/FieldValue";
+import { useUnitName } from "../../components/useUnitName";
+import { useUnits } from "../../components/useUnits";
+import { byStreet } from "../../lib/communities";
+import { type FieldSchema, isSameValue, linesOf, sectionsOf } from "../../lib/form";
+
+interface Props {
+  detail: CaseDetail;
+  /** The fields that the step is about. */
+  named: string[];
+  /** The fields that the form below asks for. */
+  edited: string[];
+  /** A result stands above, and says more than the matter of the case. */
+  withoutMatter?: boolean;
+}
+
+/** The matter of a case and the fields that a step is about. The other filled fields are folded. */
+export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMatter }: Props) {
+  const [isUnfolded, setUnfolded] = useState(false);
+  // A 否 or a 0 is an answer where the step asks for it, and noise elsewhere.
+  const filled = sectionsOf(filing.schema, filing.ui)
+    .flatMap((section) => section.fields)
+    .filter((field) => !edited.includes(field) && filing.form[field] !== undefined)
+    .filter(
+      (field) => !isSameValue(filing.form[field], undefined) || (named.includes(field) && isScalar(filing, field)),
+    );
+  const isBelow = (field = "") => named.includes(field) || edited.includes(field);
+  const facts = withoutMatter ? [] : matter.facts.filter((fact) => !fact.fields?.some((f) => edited.includes(f)));
+  const line = withoutMatter || isBelow(matter.line_field) ? "" : matter.line;
+  const quoted = [...facts.flatMap((fact) => fact.fields ?? []), line ? matter.line_field : ""];
+  const main = filled.filter((field) => named.includes(field) && !quoted.includes(field));
+  const rest = filled.filter((field) => !named.includes(field) && !quoted.includes(field));
+  const titles = main.map((field) => filing.schema.properties?.[field]?.title);
+  return (
+    <section className="said brief" aria-label="事项概要">
+      {line && <h2>{line}</h2>}
+      <dl className="fact-lines">
+        {facts
+          .filter((fact) => !titles.includes(fact.title))
+          .map((fact) => (
+            <div key={fact.title}>
+              <dt>{fact.title}</dt>
+              <dd>{fact.text}</dd>
+            </div>
+          ))}
+        <FieldLines filing={filing} fields={main} />
+      </dl>
+      {rest.length > 0 && (
+        <details onToggle={(e) => setUnfolded(e.currentTarget.open)}>
+          <summary>其余已经填写的 {rest.length} 项</summary>
+          <dl className="fact-lines">{isUnfolded && <FieldLines filing={filing} fields={rest} />}</dl>
+        </details>
+      )}
+    </section>
+  );
+}
+
+const isScalar = ({ form }: Filing, field: string) => typeof form[field] !== "object";
+
+/** The titles and values of some fields of a form, as the items of a description list. */
+export function FieldLines({ filing, fields }: { filing: Filing; fields: string[] }) {
+  const { schema, ui, form } = filing;
+  const unitName = useUnitName();
+  const units = useUnits().data ?? [];
+  const inBrief = (field: string) =>
+    ui.widgets?.[field] === "units:community"
+      ? byStreet(form[field], units, unitName)
+      : listTicked(schema.properties?.[field], form[field]);
+  return linesOf(fields, schema, ui, form, unitName)
+    .map((line) => ({ ...line, text: inBrief(line.field) ?? line.text }))
+    .filter((line) => line.text)
+    .map((line) => (
+      <div key={line.field} className={ui.widgets?.[line.field] === "table" ? "fact-table" : undefined}>
+        <dt>{line.title}</dt>
+        <dd>
+          <FieldValue filing={filing} line={line} unitName={unitName} />
+        </dd>
+      </div>
+    ));
+}
+
+/** Names the boxes of a group of checkboxes that are ticked; undefined for any other field. */
+function listTicked(field: FieldSchema | undefined, value: unknown): string | undefined {
+  const boxes = Object.entries(field?.properties ?? {});
+  if (boxes.length === 0 || boxes.some(([, box]) => box.type !== "boolean")) {
+    return undefined;
+  }
+  const values = (value ?? {}) as Record<string, unknown>;
+  return boxes.flatMap(([name, box]) => (values[name] ? (box.title ?? name) : [])).join("、");
+}

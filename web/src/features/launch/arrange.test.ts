@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import type { Finding } from "../../api/types";
+import { isPremature } from "../../lib/findings";
+import { arrangeSections } from "./arrange";
+
+const fields = ["title", "item", "need", "qualifications", "budget", "channel", "survey"];
+const schema = { properties: Object.fromEntries(fields.map((f) => [f, {}])) };
+const sections = [
+  { title: "买什么", fields: fields.slice(0, 4) },
+  { title: "预算", fields: ["budget", "channel"] },
+  { title: "调查", fields: ["survey"] },
+];
+
+function arranged(ui: object) {
+  const { main, earlier } = arrangeSections(schema, { sections, ...ui }, {});
+  return [main, earlier].map((part) => part.flatMap((s) => s.fields).join(" "));
+}
+
+it("puts the new fields of a step first, and folds the earlier ones if they are many", () => {
+  expect(arranged({ fresh: ["survey", "qualifications"] })).toEqual([
+    "qualifications survey",
+    "title item need budget channel",
+  ]);
+  expect(arranged({ fresh: ["survey"], settled: fields.slice(0, 4) })).toEqual(["survey budget channel", ""]);
+  expect(arranged({})).toEqual([fields.join(" "), ""]);
+});
+
+it("calls nothing an error that is only not filled in yet", () => {
+  const on = (level: Finding["level"], more = {}): Finding => ({
+    level,
+    code: "c",
+    field: "rows.0",
+    message: "",
+    ...more,
+  });
+  expect(isPremature(on("block"), { rows: [] }, true)).toBe(true);
+  expect(isPremature(on("block"), { rows: [{ name: "甲" }] }, false)).toBe(false);
+  expect(isPremature(on("block", { stops: true }), {}, false)).toBe(false);
+  expect([false, true].map((isTyped) => isPremature(on("warn"), {}, isTyped))).toEqual([true, false]);
+});

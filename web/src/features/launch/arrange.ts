@@ -1,0 +1,24 @@
+import { type FieldSchema, type FormHints, isAsked, sectionsOf } from "../../lib/form";
+
+/** More fields than these from earlier steps are folded. */
+const mostUnfolded = 4;
+
+/**
+ * The sections of a form with the fields that it draws. The fields that a task's stage asks for come first. Those that earlier steps
+ * have filled in follow them in `main` if they are few, and are otherwise returned as `earlier`, to be folded.
+ */
+export function arrangeSections(schema: FieldSchema, ui: FormHints, form: Record<string, unknown>) {
+  const isDrawn = (f: string) => isAsked(f, form, ui) && !ui.settled?.includes(f) && ui.widgets?.[f] !== "none";
+  const pick = (part: string, isWanted: (field: string) => boolean) =>
+    sectionsOf(schema, ui)
+      .map((s) => ({ ...s, key: part + s.title, fields: s.fields.filter((f) => isDrawn(f) && isWanted(f)) }))
+      .filter((s) => s.fields.length > 0);
+  const fresh = pick("fresh", (f) => Boolean(ui.fresh?.includes(f)));
+  const others = pick("", (f) => !ui.fresh?.includes(f));
+  if (fresh.length > 0 && others.flatMap((s) => s.fields).length > mostUnfolded) {
+    return { main: fresh, earlier: others };
+  }
+  const inSection = (title: string) => others.find((s) => s.title === title)?.fields ?? [];
+  const joined = fresh.map((s) => ({ ...s, fields: [...s.fields, ...inSection(s.title)] }));
+  return { main: [...joined, ...others.filter((s) => !fresh.some((f) => f.title === s.title))], earlier: [] };
+}

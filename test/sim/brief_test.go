@@ -153,7 +153,7 @@ func TestAReturnedApplicationShowsWhatWasChangedAndWhy(t *testing.T) {
 		require.Subset(t, first.Brief.Fields, []string{"who", "born"})
 		require.Empty(t, first.Changes)
 
-		sendAnswer(c, stage, procedure.Supplement, reply{by: office, form: c.Form()}).Must()
+		act(office, first.ID, Object{"action": "answer", "answer": "supplement", "opinion": "姓名与户口簿不符。", "form": c.Form()}).Must()
 		corrected := Object{"action": "answer", "answer": "submit", "opinion": "照户口簿改了。", "form": wholeForm(c, Object{"who": "王方"})}
 		act(director, c.OpenTasks()[0].ID, corrected).Must()
 

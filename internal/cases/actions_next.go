@@ -1,0 +1,122 @@
+package cases
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// describeNextStep returns the sentence that says who acts after an answer, and within what period.
+func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string {
+	switch {
+	case option.Effect == procedure.Back:
+		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
+	case !isDecidingTask(t):
+		return "下一步：交回原办理人决定。"
+	case t.Sign == procedure.ByQuorum:
+		stage, _ := m.proc.Stage(t.Stage)
+		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() + "才通过，结果一确定就往下办。"
+	case option.After != "":
+		return "下一步：" + option.After + "。"
+	case option.Effect == procedure.Stop && len(option.Then) == 0:
+		return "这样答复以后，这件事到此为止，不再往下办。"
+	}
+	when := ""
+	switch {
+	case t.Sign == procedure.All && option.Answer != procedure.Object:
+		when = "各家都同意后，"
+	case t.Sign == procedure.Collect:
+		when = "各家意见收齐或到期后，"
+	}
+	var who []string
+	within := ""
+	for _, name := range option.Then {
+		stage, ok := m.proc.Stage(name)
+		if !ok {
+			continue
+		}
+		if stage.Seat.Where == procedure.AtTarget && m.proc.Definition != "" { // its post may be one that an answer names
+			who = append(who, stage.Title)
+		} else {
+			who = append(who, stage.Title+"（"+m.seatRole(stage.Seat).Title()+"）")
+		}
+		if within == "" && stage.Within != nil {
+			within = m.describePeriod(*stage.Within)
+		}
+	}
+	again := ""
+	if stage, _ := m.proc.Stage(t.Stage); m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+		again = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
+	}
+	if option.Last {
+		return "下一步：办件办结。" + again
+	}
+	if len(who) == 0 {
+		return describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + again
+	}
+	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
+}
+
+// seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
+func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
+	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
+		return by
+	}
+	return seat.Role
+}
+
+// describePeriod formats a span as a clause such as «，5 个工作日内», or returns "" if the procedure has no period for it.
+func (m Loaded) describePeriod(span procedure.Span) string {
+	period, known := m.proc.Period(span)
+	if !known {
+		return ""
+	}
+	return "，" + period.String() + "内"
+}
+
+// describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says what must happen first.
+func describeFollowing(when string, steps []procedure.GraphStep) string {
+	const named = 3
+	if len(steps) == 0 {
+		return "记入经过，办件的其他环节照常办理。"
+	}
+	var text strings.Builder
+	for i, step := range steps[:min(named, len(steps))] {
+		if i > 0 && step.Group != "" && step.Group == steps[i-1].Group {
+			text.WriteString("、")
+		} else if i > 0 {
+			text.WriteString("，或者")
+		}
+		switch {
+		case step.Kind == procedure.StepEnd:
+			text.WriteString("办件结束（" + step.Title + "）")
+		case step.Kind == procedure.StepTask && step.Who != "":
+			text.WriteString(step.Title + "（" + step.Who + "）")
+		default:
+			text.WriteString(step.Title)
+		}
+	}
+	if len(steps) > named {
+		text.WriteString("等")
+	}
+	return "下一步：" + when + text.String() + "。"
+}
+
+// nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one
+// step can follow. Otherwise it returns "".
+func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
+	const longestVerdict = 4
+	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
+	steps := m.proc.Graph.Following(t.Stage, option.Answer)
+	switch {
+	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1:
+		return ""
+	case steps[0].Kind == procedure.StepEnd:
+		return option.Label + "，结束办件"
+	}
+	return option.Label + "，转入" + steps[0].Title
+}

@@ -1,0 +1,30 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
+	t.Parallel()
+	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+		Steps: []procedure.GraphStep{
+			{ID: "review", Stages: []string{"review"}}, {ID: "pay", Kind: procedure.StepTask, Title: "发放", Who: "街道社区办"},
+			{ID: "end", Kind: procedure.StepEnd, Title: "不予发放"},
+		},
+		Edges: []procedure.GraphEdge{
+			{From: "review", To: "pay", Answers: []procedure.Answer{procedure.Agree}},
+			{From: "review", To: "end", Answers: []procedure.Answer{procedure.Object}},
+		},
+	}}}
+	task := record.Task{Stage: "review"}
+	agree := procedure.Option{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}
+	require.Equal(t, "下一步：发放（街道社区办）。", m.describeNextStep(agree, task))
+	require.Equal(t, "同意，转入发放", m.nameConsequence(agree, task))
+	require.Equal(t, "不同意，结束办件", m.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
+	require.Empty(t, m.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
+}

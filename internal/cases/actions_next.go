@@ -56,7 +56,7 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 		return "下一步：办件办结。" + again
 	}
 	if len(who) == 0 {
-		return describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + again
+		return describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + m.describeDetours(t) + again
 	}
 	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
 }
@@ -106,6 +106,29 @@ func describeFollowing(when string, steps []procedure.GraphStep) string {
 	return "下一步：" + when + text.String() + "。"
 }
 
+// listDetours returns the titles of the steps to which the facts of a case may lead from a task, whatever its answer.
+func (m Loaded) listDetours(t record.Task) (titles []string) {
+	from := m.proc.Graph.StepOfStage(t.Stage)
+	if from == nil {
+		return nil
+	}
+	for _, e := range m.proc.Graph.Edges {
+		if e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0 {
+			titles = record.AppendOnce(titles, m.proc.Graph.Step(e.To).Title)
+		}
+	}
+	return titles
+}
+
+// describeDetours returns the sentence that names the steps of listDetours, or "".
+func (m Loaded) describeDetours(t record.Task) string {
+	titles := m.listDetours(t)
+	if len(titles) == 0 {
+		return ""
+	}
+	return "视情况也可能转入" + strings.Join(titles, "、") + "。"
+}
+
 // nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one
 // step can follow. Otherwise it returns "".
 func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
@@ -113,7 +136,7 @@ func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
 	steps := m.proc.Graph.Following(t.Stage, option.Answer)
 	switch {
-	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1:
+	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, len(m.listDetours(t)) > 0:
 		return ""
 	case steps[0].Kind == procedure.StepEnd:
 		return option.Label + "，结束办件"

@@ -27,4 +27,8 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Equal(t, "同意，转入发放", m.nameConsequence(agree, task))
 	require.Equal(t, "不同意，结束办件", m.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
 	require.Empty(t, m.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
+
+	m.proc.Graph.Edges = append(m.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
+	require.Equal(t, "下一步：发放（街道社区办）。视情况也可能转入不予发放。", m.describeNextStep(agree, task))
+	require.Empty(t, m.nameConsequence(agree, task))
 }

@@ -45,7 +45,7 @@ function Task({ detail, task, loading }: { detail: CaseDetail; task: string; loa
     setDone(true);
     window.scrollTo(0, 0);
   };
-  const next = detail.tasks.find((t) => t.id !== task && t.my && t.state === "open");
+  const next = detail.tasks.find((t) => t.id !== task && t.my && t.state === "open" && !t.optional);
   const onward = (
     <>
       {next && (

@@ -94,7 +94,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   const attempt = useMutation({ mutationFn: trySending });
   const trouble = attempt.error ? errorMessage(attempt.error) : attempt.data;
   const held = correct.error instanceof ApiError ? correct.error.fields : [];
-  const refused = stillRefused(held, correct.variables?.values, values);
+  const refused = stillRefused(held, correct.variables?.values as typeof values, values);
 
   const forgetAttempt = () => {
     if (!attempt.isPending) {

@@ -177,7 +177,8 @@ describe("the actions of a case", () => {
       await sentence(page, /自9月7日（周一）起/);
       await sentence(page, /恢复后还剩 \d+ 个工作日/);
       await recorded(page, "委托评审，依据准入办法示例条款。");
-      await page.getByRole("tab", { name: /期限/ }).click();
+      await page.getByRole("tab", { name: /^流程/ }).click();
+      await page.getByRole("button", { name: "全部期限" }).click();
       await page.locator(".clock", { hasText: "专家评审" }).first().waitFor();
       await shot(page, `paused-${size}`);
       assert.equal(await (await moreButton(page, "暂停计时")).count(), 0);

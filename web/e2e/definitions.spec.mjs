@@ -20,6 +20,7 @@ const button = (within, words) => within.getByRole("button", { name: words, exac
 const blank = (page, label) => page.getByLabel(label, { exact: true });
 const tab = (page, words) => page.getByRole("tab", { name: words });
 const line = (page, words) => page.locator(".def-head", { hasText: words });
+const step = (page, words) => button(page.getByRole("figure", { name: "流程图" }), words);
 const side = (page) => page.getByRole("complementary", { name: "检查和预演" });
 const proven = (page) => page.locator(".def-side[aria-busy=false]").getByText("检查通过").waitFor();
 
@@ -85,9 +86,9 @@ describe("事项设计", () => {
       await click(button(page, "在第 2 步后面加一步"));
       await click(button(page, /^公示 /));
       await type(blank(page, "正文"), "同意使用场地：");
-      await click(button(page, "在正文里插入 申请事项"));
+      await choose("在正文里插入", "申请事项");
       assert.equal(await blank(page, "正文").inputValue(), "同意使用场地：【申请事项】");
-      await page.locator(".def-flawed", { hasText: "领导审批（" }).waitFor();
+      await step(page, /领导审批.*有问题/).waitFor();
       await click(button(side(page), /沉默不是同意/));
       await shot(page, "definitions-flaw");
       await choose("到期没有答复", "继续等");
@@ -137,7 +138,7 @@ describe("事项设计", () => {
   it("gets a second version while the case runs, and goes through a file", () =>
     at.visit("wide", async (page) => {
       await enter(page, "admin.shui", address);
-      await line(page, "公示 7 日").click();
+      await step(page, /公示/).click();
       await blank(page, "公示期").fill("3");
       await line(page, "公示 3 日").waitFor();
       await button(page, "撤销").click();
@@ -173,7 +174,7 @@ describe("事项设计", () => {
 
       await page.setViewportSize(sizes.phone);
       await tab(page, "办理步骤").click();
-      await line(page, "领导审批（").click();
+      await step(page, /领导审批/).click();
       await seen(page, "definitions-stage");
     }));
 

@@ -88,7 +88,8 @@ for (const size of ["wide", "phone"]) {
         await page.waitForURL("**/cases/*-ZR-*");
         await page.locator(".sentence-large").waitFor();
         await shot(page, `case-${size}`);
-        await page.getByRole("tab", { name: /期限/ }).click();
+        await page.getByRole("tab", { name: /^流程/ }).click();
+        await page.getByRole("figure", { name: "流程图" }).locator("[aria-current=step]").first().click();
         await page.locator(".ledger td").first().waitFor();
         await shot(page, `deadlines-${size}`);
         await page.getByRole("link", { name: "打印审批表" }).click();

@@ -42,6 +42,16 @@ async function remedy(page, name, fill) {
 describe("运行监控", () => {
   const visit = (name, work) => it(name, () => at.visit("wide", work));
 
+  visit("counts the open and the late cases on each step, and lists those of a step", async (page) => {
+    await enter(page, "ops.bai", "/ops");
+    await page.getByRole("tab", { name: "各环节在办" }).click();
+    await page.getByRole("button", { name: "形式审查 1 件在办 1 件超期" }).click();
+    const list = page.getByRole("region", { name: "停在「形式审查」的办件" });
+    await list.getByText(late).waitFor();
+    assert.equal(await list.getByRole("listitem").count(), 1);
+    await both(page, "ops-steps");
+  });
+
   visit("says in one sentence what is late, and 催办 reaches whoever is waited for", async (page) => {
     await enter(page, "ops.bai", "/ops");
     await page.getByRole("button", { name: "立即检测" }).click();

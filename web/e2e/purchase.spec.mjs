@@ -225,7 +225,8 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("书面答复质疑").first().waitFor();
         await page.getByRole("link", { name: "居家养老服务", exact: true }).click();
         await page.getByText("处理质疑、投诉").first().waitFor();
-        await page.getByRole("tab", { name: "日程" }).click();
+        await page.getByRole("tab", { name: /^流程/ }).click();
+        await page.getByRole("button", { name: "全部日程" }).click();
         await page.getByText(/^采购质疑（.*期间停止办理/).waitFor();
         assert.ok((await page.locator(".day-item-held").count()) > 2, "the signing waits, and what follows from it");
         await shot(page, `purchase-held-${size}`);

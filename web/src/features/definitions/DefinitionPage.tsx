@@ -1,5 +1,5 @@
 import { Alert, Button, Tabs } from "antd";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useCallback, useEffect, useState } from "react";
 import { Link, useLocation, useParams } from "react-router";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
@@ -11,7 +11,7 @@ import "./definitions.css";
 import { DryRun } from "./DryRun";
 import { FieldList } from "./FieldList";
 import { Migration } from "./Migration";
-import { OrderList } from "./OrderList";
+import { Order } from "./Order";
 import { PublishButton, Review } from "./Publishing";
 import { Saving, Unsaved } from "./Saving";
 import { NextStarts } from "./ScheduleInput";
@@ -68,6 +68,13 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
   const d = draft.definition;
   const proving = useDryRun(view.kind, view.version, d, way, from);
   const readOnly = !view.may_edit || Boolean(view.proposer);
+  const open = useCallback(
+    (name: string | undefined, isNew = false) => {
+      setOpened(name);
+      goTo(name ? { name, typing: isNew } : undefined);
+    },
+    [goTo],
+  );
   const editor: Editor = {
     kind: view.kind,
     d,
@@ -76,9 +83,10 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
     posts,
     proof: proving.proof,
     opened,
-    open: (name, isNew = false) => {
-      setOpened(name);
-      goTo(name ? { name, typing: isNew } : undefined);
+    open,
+    showBasics: () => {
+      setTab("basics");
+      goTo({ name: "basics", typing: false });
     },
     show: (flaw) => {
       setTab(tabOf(flaw));
@@ -96,6 +104,7 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
     return { key, label, children: key === tab && children };
   };
   const parts = { view, draft, proving };
+  const dryRun = <DryRun view={view} proving={proving} onWay={setWay} from={from} onFrom={setFrom} />;
   return (
     <EditorContext value={editor}>
       <div className="page def-page">
@@ -124,7 +133,8 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
         {view.declined && <Alert type="warning" showIcon title={`复核没有同意：${view.declined}`} />}
         {view.oversize && <Alert type="warning" showIcon title={`草稿已保存，但是不能发布：${view.oversize}。`} />}
         <NextStarts lead="现行版本自动发起的日期" starts={view.starts} />
-        <div className="def-columns">
+        {/* The picture of the order needs the whole width, so there the rehearsal stands below it. */}
+        <div className={tab === "order" ? undefined : "def-columns"}>
           <div className="stack">
             {view.proposer && <Review {...parts} />}
             <Migration view={view} />
@@ -140,13 +150,13 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
               items={[
                 part("basics", "基本信息", <Basics />),
                 part("form", "申请表", <FieldList />),
-                part("order", "办理步骤", <OrderList />),
+                part("order", "办理步骤", <Order dryRun={dryRun} />),
                 part("clocks", "全程时限", <ClockList />),
                 part("versions", "版本和文件", <Versions view={view} draft={draft} />),
               ]}
             />
           </div>
-          <DryRun view={view} proving={proving} onWay={setWay} from={from} onFrom={setFrom} />
+          {tab !== "order" && dryRun}
         </div>
       </div>
     </EditorContext>

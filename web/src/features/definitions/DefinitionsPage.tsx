@@ -5,6 +5,7 @@ import { Link, useNavigate } from "react-router";
 import { errorMessage } from "../../api/errors";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { create, useDefinitions } from "./api";
 import "./definitions.css";
 import { ImportButton } from "./ImportButton";
@@ -34,11 +35,7 @@ export function Component() {
   });
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>事项设计</h1>
-          <p className="muted">复制一个模板，改成本区的办法；边改边检查、预演，发布以后就能发起。</p>
-        </div>
+      <PageHead title="事项设计" help="复制一个模板，改成本区的办法，发布以后就能发起。">
         {query.data?.may_edit && (
           <ImportButton onFile={(bytes) => making.mutateAsync({ bytes })}>从文件导入</ImportButton>
         )}
@@ -47,7 +44,7 @@ export function Component() {
             从模板新建
           </Button>
         )}
-      </div>
+      </PageHead>
       <Loaded query={query}>
         {({ items, templates, may_edit }) => (
           <>

@@ -104,7 +104,7 @@ function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "o
             value={proof.way}
             virtual={false}
             classNames={{ popup: { root: "def-options def-ways" } }}
-            options={proof.ways.map((label, value) => ({ value, label }))}
+            options={proof.ways.map((label, value) => ({ value, label: `${value + 1}. ${label}` }))}
             onChange={onWay}
           />
         )}

@@ -17,7 +17,7 @@ export function IssueForm({ value: v, onChange, at }: Editing<NonNullable<Line["
       <FormRow lead="标题" hint="标题记入经过，不能用保密的栏目。">
         <TextInput label="文书的标题" at={at} value={v.title} onChange={(title) => onChange({ ...v, title })} />
       </FormRow>
-      <FormRow lead="致" hint="写给谁，可以不写。">
+      <FormRow lead="致" hint="可以不写。">
         <TextInput label="致谁" variables={variables} value={v.to ?? ""} onChange={(to) => onChange({ ...v, to })} />
       </FormRow>
       <FormRow
@@ -53,7 +53,7 @@ export function IssueForm({ value: v, onChange, at }: Editing<NonNullable<Line["
           />
         </FormRow>
       )}
-      <FormRow lead="预览" hint="出具以后在办件的「文书」里打印或者下载 Word 文件。版式在「管理」→「文书模板」里换。">
+      <FormRow lead="预览">
         <section className="def-letter" aria-label="文书的预览">
           <p className="def-letter-title">{shown(v.title)}</p>
           {v.to && <p>{shown(v.to).replace(/[：: ]*$/, "：")}</p>}

@@ -110,7 +110,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           />
           {s.above && <WhoInput label="超期报给" value={s.above} onChange={(above) => put({ above })} />}
         </FormRow>
-        <FormRow lead="所属阶段" hint="办件页的进度条上，同一阶段的环节合成一格。">
+        <FormRow lead="所属阶段" hint="同一阶段的环节在流程图里排成一列。">
           <TextField
             label="所属阶段"
             value={s.segment}

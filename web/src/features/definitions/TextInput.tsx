@@ -1,8 +1,8 @@
-import { Button } from "antd";
 import { useLayoutEffect, useRef } from "react";
 import { ChipText } from "../templates/ChipText";
 import "../templates/templates.css";
 import { useEditor } from "./context";
+import { SelectField } from "./controls";
 import { printable } from "./decode";
 import type { Placed } from "./order";
 import { toChips, toSource, type Variable, variablesOf } from "./texts";
@@ -55,20 +55,13 @@ export function TextInput({ label, value, onChange, at, lines, variables: given 
         }
       />
       {offered.length > 0 && (
-        <div className="def-inserts">
-          <span className="muted">插入</span>
-          {offered.map((v) => (
-            <Button
-              key={v.name}
-              size="small"
-              shape="round"
-              aria-label={`在${label}里插入 ${v.title}`}
-              onClick={() => insert(`【${v.title}】`)}
-            >
-              {v.title}
-            </Button>
-          ))}
-        </div>
+        <SelectField
+          label={`在${label}里插入`}
+          placeholder="插入…"
+          value={undefined}
+          options={offered.map((v) => ({ value: v.title, label: v.title }))}
+          onChange={(title) => insert(`【${title}】`)}
+        />
       )}
     </div>
   );

@@ -15,6 +15,7 @@ export interface Editor {
   opened?: string;
   /** A new one begins with its first words selected. */
   open: (name: string | undefined, isNew?: boolean) => void;
+  showBasics: () => void;
   /** Leads to the place of a flaw. */
   show: (flaw: Flaw) => void;
 }

@@ -1,17 +1,54 @@
+import { useMemo, useState } from "react";
+import { useSearchParams } from "react-router";
+import type { CaseDetail } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
-import { CaseTimes } from "./CaseTimes";
+import { useCaseGraph, useForecast } from "./api";
+import { CaseTimes, TimeLinks } from "./CaseTimes";
+import { FlowPicture } from "./FlowPicture";
+import { type ServerGraph, toPicture } from "./fromServer";
+import { StepPanel } from "./StepPanel";
 
-interface Props {
-  number: string;
+interface Selection {
   /** The id of the selected step. */
   selected?: string;
   onSelect: (step: string | undefined) => void;
 }
 
-/** Shows the days and deadlines of a case. */
-export function CaseFlow({ number }: Props) {
-  return <Loaded query={useCase(number)}>{(detail) => <CaseTimes detail={detail} />}</Loaded>;
+/** Draws the path of a case. Below it stands the selected step, or the days, the deadlines or the forecast of the whole case. */
+export default function CaseFlow({ number, ...selection }: Selection & { number: string }) {
+  const detail = useCase(number).data;
+  return (
+    <Loaded query={useCaseGraph(number)} rows={8}>
+      {(graph) => detail && <Flow detail={detail} graph={graph} {...selection} />}
+    </Loaded>
+  );
 }
 
-export default CaseFlow;
+function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseDetail; graph: ServerGraph }) {
+  const [search] = useSearchParams();
+  // The addresses of a case name the part that is open at first in `?tab=`.
+  const [part, setPart] = useState(search.get("tab") ?? undefined);
+  const forecast = useForecast(detail.case.number, !detail.case.closed_at).data;
+  const picture = useMemo(() => toPicture(graph, forecast), [graph, forecast]);
+  const step = graph.steps.find((s) => s.id === selected);
+  const select = (id: string | undefined) => {
+    setPart(undefined);
+    onSelect(id);
+  };
+  const openPart = (key: string | undefined) => {
+    setPart(key);
+    if (selected) {
+      onSelect(undefined);
+    }
+  };
+  return (
+    <>
+      <FlowPicture graph={picture} selected={selected} onSelect={select}>
+        <TimeLinks detail={detail} part={part} onOpen={openPart} />
+      </FlowPicture>
+      {step && <StepPanel key={step.id} detail={detail} graph={graph} step={step} forecast={forecast} />}
+      <CaseTimes detail={detail} part={part} />
+    </>
+  );
+}

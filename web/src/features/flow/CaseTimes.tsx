@@ -1,54 +1,61 @@
 import { Button } from "antd";
-import { lazy, Suspense, useState } from "react";
-import { useSearchParams } from "react-router";
+import { lazy, Suspense } from "react";
 import type { CaseDetail } from "../../api/types";
+import { Below } from "./Below";
 import { Clocks } from "./Clocks";
 import { Days } from "./Days";
 import { TimeBars } from "./TimeBars";
 
 const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
 
-/** Offers the days, the deadlines and the forecast of the whole case. `?tab=` names the one that is open at first. */
-export function CaseTimes({ detail }: { detail: CaseDetail }) {
-  const [search] = useSearchParams();
-  const [opened, setOpened] = useState(search.get("tab"));
-  const { number, closed_at } = detail.case;
-  const parts = [
-    { key: "days", label: "全部日程", exists: detail.procedure.planned, content: <Days number={number} /> },
-    {
-      key: "deadlines",
-      label: "全部期限",
-      exists: detail.deadlines.length > 0,
-      content: (
-        <>
-          <TimeBars of={detail.deadlines} />
-          <Clocks number={number} of={detail.deadlines} />
-        </>
-      ),
-    },
+interface Props {
+  detail: CaseDetail;
+  /** The key of the part that is open. */
+  part?: string;
+}
+
+/** Returns the views of the whole case's time that it has. */
+function partsOf({ case: { number, closed_at }, procedure, deadlines }: CaseDetail) {
+  const clocks = (
+    <>
+      <TimeBars of={deadlines} />
+      <Clocks number={number} of={deadlines} />
+    </>
+  );
+  return [
+    { key: "days", label: "全部日程", exists: procedure.planned, content: <Days number={number} /> },
+    { key: "deadlines", label: "全部期限", exists: deadlines.length > 0, content: clocks },
     { key: "forecast", label: "试算", exists: !closed_at, content: <CaseForecast number={number} /> },
   ].filter((part) => part.exists);
-  const open = parts.find((part) => part.key === opened);
+}
+
+/** The buttons that open and close the parts. */
+export function TimeLinks({ detail, part, onOpen }: Props & { onOpen: (part: string | undefined) => void }) {
   return (
-    <>
-      <div className="flow-links">
-        {parts.map(({ key, label }) => (
-          <Button
-            key={key}
-            type="link"
-            size="small"
-            aria-expanded={key === opened}
-            onClick={() => setOpened(key === opened ? null : key)}
-          >
-            {label}
-          </Button>
-        ))}
-      </div>
-      {open && (
-        <section className="flow-part" aria-label={open.label}>
-          <Suspense>{open.content}</Suspense>
-        </section>
-      )}
-    </>
+    <span className="flow-links">
+      {partsOf(detail).map(({ key, label }) => (
+        <Button
+          key={key}
+          type="link"
+          size="small"
+          aria-expanded={key === part}
+          onClick={() => onOpen(key === part ? undefined : key)}
+        >
+          {label}
+        </Button>
+      ))}
+    </span>
+  );
+}
+
+/** Shows the part that is open: the days, the deadlines or the forecast of the whole case. */
+export function CaseTimes({ detail, part }: Props) {
+  const open = partsOf(detail).find(({ key }) => key === part);
+  return (
+    open && (
+      <Below key={open.key} label={open.label}>
+        <Suspense>{open.content}</Suspense>
+      </Below>
+    )
   );
 }

@@ -2,6 +2,25 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 
+/** The graph of a case, with what the case has done at each step. */
+export function useCaseGraph(number: string) {
+  return useQuery({
+    queryKey: keys.case(number, "graph"),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/graph", { params: { path: { number } } })),
+  });
+}
+
+/** The forecast without assumptions. The picture does without it if it fails. */
+export function useForecast(number: string, enabled: boolean) {
+  return useQuery({
+    queryKey: [...keys.case(number, "forecast"), []],
+    enabled,
+    retry: false,
+    queryFn: () =>
+      data(api.POST("/api/v1/cases/{number}/forecast", { params: { path: { number } }, body: { assumed: [] } })),
+  });
+}
+
 /** Every day of a case that is planned from one. */
 export function useDays(number: string, enabled = true) {
   return useQuery({
@@ -17,13 +36,5 @@ export function useLedger(number: string, clock: string, enabled: boolean) {
     queryKey: keys.case(number, `deadline:${clock}`),
     enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/deadlines/{clock}", { params: { path: { number, clock } } })),
-  });
-}
-
-/** The flowchart of a case, with the path that it has taken. */
-export function useCaseGraph(number: string) {
-  return useQuery({
-    queryKey: keys.case(number, "graph"),
-    queryFn: () => data(api.GET("/api/v1/cases/{number}/graph", { params: { path: { number } } })),
   });
 }

@@ -12,10 +12,12 @@ import "./forecast.css";
 interface Props {
   of: QueryKey;
   ask: (assumed: Assumption[]) => Promise<Forecast>;
+  /** The step of the forecast that is chosen at first. */
+  step?: string;
 }
 
 /** If this body answers on that day, when does it end? Every day comes from the server, which plays the case ahead. */
-export function WhatIf({ of, ask }: Props) {
+export function WhatIf({ of, ask, step }: Props) {
   const [assumed, setAssumed] = useState<Assumption[]>([]);
   const plain = useQuery({ queryKey: [...of, []], queryFn: () => ask([]) });
   const tried = useQuery({ queryKey: [...of, assumed], queryFn: () => ask(assumed), placeholderData: (old) => old });
@@ -26,7 +28,7 @@ export function WhatIf({ of, ask }: Props) {
         const late = f.steps.filter((s) => s.late).length;
         return (
           <div className="stack" aria-busy={tried.isFetching}>
-            <Assume steps={f.steps} assumed={assumed} onChange={setAssumed} />
+            <Assume first={step} steps={f.steps} assumed={assumed} onChange={setAssumed} />
             {tried.error ? (
               <Alert type="warning" showIcon title={errorMessage(tried.error)} />
             ) : (
@@ -42,7 +44,7 @@ export function WhatIf({ of, ask }: Props) {
               ))}
             </ol>
             <p className="muted">
-              只是试算，不改动办件。没有假设的各步，按同意、在期限的最后一天办理算；没有期限和已经超期的，按轮到的当天算。
+              只是试算，不改动办件。其余各步按同意、用足期限算。
               {f.supposed.length > 0 && `还假定：${f.supposed.join("；")}。`}
               {f.provisional && "有的日期跨入尚未公布放假安排的年份，是暂定的。"}
             </p>
@@ -56,12 +58,13 @@ export function WhatIf({ of, ask }: Props) {
 const keyOf = (a: { step: string; unit?: string }) => `${a.step} ${a.unit ?? ""}`;
 
 interface AssumeProps {
+  first?: string;
   steps: ForecastStep[];
   assumed: Assumption[];
   onChange: (assumed: Assumption[]) => void;
 }
 
-function Assume({ steps, assumed, onChange }: AssumeProps) {
+function Assume({ first, steps, assumed, onChange }: AssumeProps) {
   const today = useToday();
   const [picked, setPicked] = useState<string>();
   const choices = steps.flatMap(({ step, title, bodies, from }) =>
@@ -72,7 +75,7 @@ function Assume({ steps, assumed, onChange }: AssumeProps) {
       from,
     })),
   );
-  const who = choices.find((c) => c.value === picked) ?? choices[0];
+  const who = choices.find((c) => c.value === picked) ?? choices.find((c) => c.of.step === first) ?? choices[0];
   const without = (key: string) => assumed.filter((a) => keyOf(a) !== key);
   return (
     <>

@@ -8,6 +8,7 @@ import { keys } from "../../api/keys";
 import type { HealthVerdict, NotifyHealth, Run } from "../../api/types";
 import { useNow } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { PageHead } from "../../components/PageHead";
 import { moment } from "../../lib/dates";
 import { useRuns, useSystemHealth } from "./api";
 import { HealthPanels } from "./HealthPanels";
@@ -40,15 +41,15 @@ export function Component() {
   const now = useNow();
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <p className="muted ops-crumb">
+      <PageHead
+        title="系统健康"
+        trail={
+          <>
             <Link to="/ops">运行监控</Link> / 系统健康
-          </p>
-          <h1>系统健康</h1>
-          {machine.data && <p className="muted">共治 {machine.data.version}</p>}
-        </div>
-      </div>
+          </>
+        }
+        help={machine.data && `共治 ${machine.data.version}`}
+      />
       <Loaded query={machine} rows={2}>
         {(h) => <Verdict of={machine.isError ? unreached : h.verdict} />}
       </Loaded>

@@ -72,9 +72,7 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
       </div>
       <div className="task-button">
         <Link to={to} preventScrollReset tabIndex={-1}>
-          <Button type={act ? "primary" : "default"} aria-label={`${act ? "处置" : "查看"}：${of.sentence.text}`}>
-            {act ? "处置" : "查看"}
-          </Button>
+          <Button aria-label={`${act ? "处置" : "查看"}：${of.sentence.text}`}>{act ? "处置" : "查看"}</Button>
         </Link>
       </div>
     </li>

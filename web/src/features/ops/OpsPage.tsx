@@ -1,11 +1,12 @@
 import { ReloadOutlined } from "@ant-design/icons";
-import { App, Button, Skeleton } from "antd";
+import { App, Button, Skeleton, Tabs } from "antd";
 import { lazy, Suspense } from "react";
 import { Link, Navigate, useParams } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { IncidentCounts } from "../../api/types";
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
+import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { moment } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
@@ -21,6 +22,12 @@ import { Views } from "./Views";
 import "./ops.css";
 
 const TrendChart = lazy(() => import("./TrendChart"));
+const StepCounts = lazy(() => import("./StepCounts"));
+
+interface ViewProps {
+  search: URLSearchParams;
+  set: ReturnType<typeof useFilters>[1];
+}
 
 const states = [...(Object.keys(incidentStates) as (keyof typeof incidentStates)[]), "all"] as const;
 
@@ -51,8 +58,46 @@ function OpenView({ id }: { id: string }) {
   );
 }
 
-function Ops({ search, set }: { search: URLSearchParams; set: ReturnType<typeof useFilters>[1] }) {
-  const filter: IncidentFilter = compact({
+/** The page has two views: the incidents, and with `?flow=` the open cases on the steps of a procedure. */
+function Ops({ search, set }: ViewProps) {
+  const operates = useOperates();
+  return (
+    <div className="page">
+      <PageHead title="运行监控" help={<Checked />}>
+        <Link to="/ops/health">
+          <Button>系统健康</Button>
+        </Link>
+        <Link to={operates ? batchLink("incidents", { ...filterOf(search) }) : "/ops/batches"}>
+          <Button>{operates ? "批量处置…" : "批量处置"}</Button>
+        </Link>
+        <Views query={search.toString()} />
+        <SweepButton />
+      </PageHead>
+      <Proposals />
+      <AccountChecks />
+      <Tabs
+        activeKey={search.has("flow") ? "steps" : "incidents"}
+        onChange={(key) => set({ flow: key === "steps" ? "admission" : undefined, step: undefined })}
+        destroyOnHidden
+        items={[
+          { key: "incidents", label: "卡点", children: <Incidents search={search} set={set} /> },
+          {
+            key: "steps",
+            label: "各环节在办",
+            children: (
+              <Suspense>
+                <StepCounts />
+              </Suspense>
+            ),
+          },
+        ]}
+      />
+    </div>
+  );
+}
+
+function filterOf(search: URLSearchParams): IncidentFilter {
+  return compact({
     kind: kindIn(search),
     state: oneOf(search.get("state"), states),
     unit: search.get("unit") ?? undefined,
@@ -60,29 +105,16 @@ function Ops({ search, set }: { search: URLSearchParams; set: ReturnType<typeof 
     case: search.get("case") ?? undefined,
     text: search.get("text") ?? undefined,
   });
+}
+
+function Incidents({ search, set }: ViewProps) {
+  const filter = filterOf(search);
   const pages = useIncidents(filter);
   const counts = useIncidentCounts();
-  const operates = useOperates();
   const filtered = Object.keys(filter).length > 0;
   const clear = () => set(Object.fromEntries([...search.keys()].map((k) => [k, undefined])));
   return (
-    <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>运行监控</h1>
-          <Checked />
-        </div>
-        <Link to="/ops/health">
-          <Button>系统健康</Button>
-        </Link>
-        <Link to={operates ? batchLink("incidents", { ...filter }) : "/ops/batches"}>
-          <Button>{operates ? "批量处置…" : "批量处置"}</Button>
-        </Link>
-        <Views query={search.toString()} />
-        <SweepButton />
-      </div>
-      <Proposals />
-      <AccountChecks />
+    <div className="stack">
       <KindChips counts={counts.data} value={filter.kind} onChange={(kind) => set({ kind })} />
       <OpsFilters filter={filter} set={set} />
       <div className="ops-columns">
@@ -138,12 +170,12 @@ function Nothing({ filtered, clear }: { filtered: boolean; clear: () => void }) 
 function Checked() {
   const { data, error } = useRuns();
   if (error || !data) {
-    return <p className={error ? "ops-late" : "muted"}>{error ? "没有取到检测情况" : "正在读取检测情况"}</p>;
+    return error ? <span className="ops-late">没有取到检测情况</span> : "正在读取检测情况";
   }
   return (
-    <p className={data.fresh.level === "normal" ? "muted" : "ops-late"} role="status">
+    <span className={data.fresh.level === "normal" ? undefined : "ops-late"} role="status">
       {data.fresh.text}
-    </p>
+    </span>
   );
 }
 

@@ -1,0 +1,185 @@
+import { Button } from "antd";
+import { type ReactNode, useCallback, useMemo, useState } from "react";
+import { FlowPicture } from "../flow/FlowPicture";
+import type { Step } from "../flow/types";
+import { useDefinitions } from "./api";
+import { idOf, useEditor } from "./context";
+import { Add, FormRow, SelectField, Tool } from "./controls";
+import { type Addition, additions, addLine } from "./create";
+import { Item } from "./Item";
+import { LineForm } from "./LineForm";
+import { titleOf } from "./labels";
+import { laneName, listsOf, moveLine, type Placed, placeOf, placesOf, putLine, type Spot, without } from "./order";
+import { type Gap, gapAfter, graphOf, start, unfinished } from "./orderGraph";
+import { holdsFixed, isFixed, removeLine } from "./references";
+import type { Proof } from "./types";
+
+/** The name under which the choice of a new line is opened. */
+const adding = "@adding";
+
+/** The order as a picture. Below it stands the form of the selected line, or the choice of a line to insert, beside the rehearsal. */
+export function Order({ dryRun }: { dryRun: ReactNode }) {
+  const { d, posts, proof, readOnly, opened, open, showBasics } = useEditor();
+  const [gap, setGap] = useState<Gap>();
+  const insert = useCallback(
+    (at: Gap) => {
+      setGap(at);
+      open(adding);
+    },
+    [open],
+  );
+  const graph = useMemo(() => {
+    const plain = graphOf(d, posts, readOnly ? undefined : insert);
+    return { ...plain, steps: plain.steps.map((step) => ({ ...step, badge: badgeOf(step, proof) })) };
+  }, [d, posts, proof, readOnly, insert]);
+  const select = (id: string | undefined) => {
+    if (id === start) {
+      showBasics();
+    } else if (id === unfinished && !readOnly) {
+      insert({ spot: { index: d.order.length }, label: "在最后加一步" });
+    } else {
+      open(id);
+    }
+  };
+  const at = placeOf(d, opened);
+  return (
+    <div className="def-order">
+      <p className="muted">{readOnly ? "点环节，看它怎么办。" : "点环节修改，点加号插入。"}</p>
+      <FlowPicture graph={graph} selected={opened} onSelect={select} />
+      <div className="def-columns">
+        {at && <LineItem key={at.name} at={at} onInsert={insert} />}
+        {opened === adding && gap && <Additions gap={gap} />}
+        {dryRun}
+      </div>
+    </div>
+  );
+}
+
+function badgeOf(step: Step, proof?: Proof): Step["badge"] {
+  if (proof?.flaws.some((f) => f.line === step.id)) {
+    return { text: "有问题", tone: "yellow" };
+  }
+  return proof?.warnings.some((w) => w.line === step.id) ? { text: "有提醒", tone: "grey" } : undefined;
+}
+
+function LineItem({ at, onInsert }: { at: Placed; onInsert: (gap: Gap) => void }) {
+  const { d, edit, open, proof } = useEditor();
+  const { line, name, index } = at;
+  const title = titleOf(d, line);
+  const said = proof?.words.find((w) => w.line === name);
+  const text = said?.text ?? title;
+  const cut = line.ask ? text.lastIndexOf(`${title}（`) : -1;
+  const move = (to: Spot) => edit((old) => moveLine(old, name, to));
+  const by = (steps: number) => () => move({ parent: at.parent, lane: at.lane, index: index + steps });
+  const others = placesOf(d).filter((p) => ![p, ...p.within].includes(at));
+  const spots = [
+    { label: "最前面", spot: { index: 0 } },
+    ...others.flatMap((p) => [
+      ...listsOf(p.line).map((_, lane) => ({
+        label: `${p.no} ${p.line.side ? `${laneName(lane)}路` : titleOf(d, p.line)} 里面`,
+        spot: { parent: p.name, lane, index: 0 },
+      })),
+      { label: `${p.no} ${titleOf(d, p.line)} 后面`, spot: { parent: p.parent, lane: p.lane, index: p.index + 1 } },
+    ]),
+  ];
+  return (
+    <Item
+      name={name}
+      no={at.no}
+      title={title}
+      words={
+        cut < 0 ? (
+          text
+        ) : (
+          <>
+            {text.slice(0, cut)}
+            <b>{title}</b>
+            {text.slice(cut + title.length)}
+          </>
+        )
+      }
+      strong={Boolean(line.ask)}
+      fixed={isFixed(d, line)}
+      up={index > 0 ? by(-1) : undefined}
+      down={index < at.list.length - 1 ? by(2) : undefined}
+      remove={holdsFixed(d, name) ? undefined : (old) => removeLine(old, name)}
+      tools={
+        <>
+          {" "}
+          <SelectField
+            key={at.no}
+            label="移到别处"
+            placeholder="移到…"
+            value={undefined}
+            options={spots.map((s, i) => ({ value: String(i), label: s.label }))}
+            onChange={(i) => {
+              move(spots[Number(i)]?.spot ?? at);
+              open(name);
+            }}
+          />
+          <Button size="small" onClick={() => onInsert(gapAfter(at))}>
+            在后面加一步
+          </Button>
+        </>
+      }
+    >
+      <LineForm at={at} />
+      <Lanes at={at} />
+    </Item>
+  );
+}
+
+/** Adds and removes the lanes of a line that runs several side by side. */
+function Lanes({ at }: { at: Placed }) {
+  const { d, edit } = useEditor();
+  const { side } = at.line;
+  if (!side) {
+    return null;
+  }
+  const put = (lanes: typeof side) => edit((old) => putLine(old, { ...at.line, side: lanes }));
+  return (
+    <FormRow lead="各路">
+      {side.map(({ do: list }, lane) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a lane has nothing but its place
+        <span key={lane}>
+          {laneName(lane)}路
+          {side.length > 1 && !list.some((l) => holdsFixed(d, l.name ?? "")) && (
+            <Tool does="remove" label={`删除${laneName(lane)}路`} onClick={() => put(without(side, lane))} />
+          )}
+        </span>
+      ))}
+      <Add onClick={() => put([...side, { do: [] }])}>再加一路</Add>
+    </FormRow>
+  );
+}
+
+/** Offers the kinds of line that can be put into a gap. */
+function Additions({ gap }: { gap: Gap }) {
+  const { d, edit, open } = useEditor();
+  const connections = useDefinitions().data?.connections;
+  const add = (what: Addition) => {
+    const [next, name] = addLine(d, gap.spot, what, connections);
+    edit(() => next);
+    open(name, true);
+  };
+  return (
+    <section id={idOf(adding)} className="def-item def-open def-adding" aria-label={gap.label}>
+      <h2>{gap.label}</h2>
+      <div className="def-additions">
+        {Object.entries(additions).map(([group, all]) => (
+          <fieldset key={group}>
+            <legend>{group}</legend>
+            {Object.entries(all).map(([what, [title, hint]]) => (
+              <button key={what} type="button" onClick={() => add(what as Addition)}>
+                <b>{title}</b> <span>{hint}</span>
+              </button>
+            ))}
+          </fieldset>
+        ))}
+      </div>
+      <Button size="small" onClick={() => open(undefined)}>
+        不加了
+      </Button>
+    </section>
+  );
+}

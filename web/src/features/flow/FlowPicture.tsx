@@ -1,0 +1,269 @@
+import { DownOutlined, PlusOutlined, UpOutlined } from "@ant-design/icons";
+import { Checkbox } from "antd";
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { Box, Point } from "./geometry";
+import { furtherEdges, type Line, layOut } from "./layout";
+import { listText, narrowWidth, type PlacedPhase } from "./place";
+import type { Graph, Step } from "./types";
+import "./flow.css";
+
+interface Selection {
+  /** The id of the selected step. */
+  selected?: string;
+  /** A click on the selected step reports undefined. */
+  onSelect: (step: string | undefined) => void;
+}
+
+interface Props extends Selection {
+  /** Keep it the same object while it does not change: each new one is laid out anew. */
+  graph: Graph;
+  /** Stands at the end of the legend's line. */
+  children?: ReactNode;
+}
+
+const leastWidth = 240;
+
+const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+
+const classes = (...names: (string | false | undefined)[]) => names.filter(Boolean).join(" ");
+
+/** Draws a procedure within the width that it is given. Its steps are buttons in reading order. */
+export function FlowPicture({ graph, selected, onSelect, children }: Props) {
+  const [frame, width] = useWidth();
+  const [unfolded, setUnfolded] = useState<string[]>([]);
+  const foldable = useMemo(
+    () => (width < narrowWidth ? graph.phases.filter((p) => p.state === "done").map((p) => p.id) : []),
+    [graph, width],
+  );
+  const [complete, setComplete] = useState(false);
+  const further = useMemo(() => furtherEdges(graph), [graph]);
+  const focus = further.length > 0 ? selected : undefined;
+  const layout = useMemo(() => {
+    const folded = foldable.filter((id) => !unfolded.includes(id));
+    const edges = graph.edges.filter((e) => complete || e.from === focus || !further.includes(e));
+    return width > 0 ? layOut(graph, Math.max(width, leastWidth), { folded, edges }) : undefined;
+  }, [graph, width, foldable, unfolded, complete, further, focus]);
+  const toggle = (id: string) =>
+    setUnfolded(unfolded.includes(id) ? unfolded.filter((u) => u !== id) : [...unfolded, id]);
+  return (
+    <figure className="flow" aria-label="流程图">
+      <div ref={frame} className="flow-frame" style={{ height: layout?.height }}>
+        {layout?.phases.map((placed) => {
+          const { id } = placed.phase;
+          const fold = foldable.includes(id) ? { open: unfolded.includes(id), toggle: () => toggle(id) } : undefined;
+          return (
+            <PhaseView
+              key={id}
+              placed={placed}
+              lines={layout.lines}
+              fold={fold}
+              selected={selected}
+              onSelect={onSelect}
+            />
+          );
+        })}
+        {layout && <Lines lines={layout.lines} selected={selected} />}
+      </div>
+      <figcaption className="flow-caption">
+        <Legend graph={graph} />
+        {further.length > 0 && (
+          <Checkbox checked={complete} onChange={(e) => setComplete(e.target.checked)}>
+            画出其余 {further.length} 条线
+          </Checkbox>
+        )}
+        {children}
+      </figcaption>
+    </figure>
+  );
+}
+
+/** Measures the width of an element, and follows its changes. */
+function useWidth() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const measure = () => setWidth(ref.current?.clientWidth ?? 0);
+    const observer = new ResizeObserver(measure);
+    if (ref.current) {
+      observer.observe(ref.current);
+    }
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  return [ref, width] as const;
+}
+
+interface PhaseProps extends Selection {
+  placed: PlacedPhase;
+  lines: Line[];
+  /** It is set if the phase can be folded. */
+  fold?: { open: boolean; toggle: () => void };
+}
+
+function PhaseView({ placed, lines, fold, selected, onSelect }: PhaseProps) {
+  const { phase, box, head, blocks, steps, optional } = placed;
+  const heading = (
+    <>
+      <b>{phase.title}</b> <span>{phase.note}</span>
+    </>
+  );
+  const headProps = {
+    className: classes("flow-head", phase.state && `flow-head-${phase.state}`),
+    style: styleOf(head),
+  };
+  const pressable = (step: Step) => ({
+    "aria-pressed": step.id === selected,
+    "aria-current": step.state === "now" ? ("step" as const) : undefined,
+    onClick: () => onSelect(step.id === selected ? undefined : step.id),
+  });
+  return (
+    <div>
+      {phase.state === "now" && <div className="flow-current" style={styleOf(box)} />}
+      {fold ? (
+        <button type="button" {...headProps} aria-expanded={fold.open} onClick={fold.toggle}>
+          {heading} {fold.open ? <UpOutlined aria-hidden /> : <DownOutlined aria-hidden />}
+        </button>
+      ) : (
+        <p {...headProps}>{heading}</p>
+      )}
+      {blocks
+        .filter((block) => block.steps.length > 1)
+        .map((block) => (
+          <p key={block.steps[0]?.id} className="flow-group" style={styleOf(block.box)}>
+            同时办理
+          </p>
+        ))}
+      {steps.map(({ step, box }) => (
+        <div key={step.id}>
+          <button
+            type="button"
+            className={classes(
+              "flow-step",
+              step.state && `flow-${step.state}`,
+              step.aside && "flow-aside",
+              step.busy && "flow-busy",
+              step.end && "flow-end",
+            )}
+            style={styleOf(box)}
+            title={[step.title, step.note].filter(Boolean).join("：")}
+            {...pressable(step)}
+          >
+            <span className="flow-title">{step.title}</span>{" "}
+            {step.note && (
+              <span className="flow-note">
+                {step.state === "done" && "✓ "}
+                {step.note}
+              </span>
+            )}{" "}
+            {step.badge && <span className={`flow-badge flow-badge-${step.badge.tone}`}>{step.badge.text}</span>}
+          </button>
+          <Pluses lines={lines} from={step.id} />
+        </div>
+      ))}
+      {optional && (
+        <p className="flow-optional" style={styleOf(optional.box)}>
+          <span>需要时：</span>
+          {optional.steps.map((step) => (
+            <button key={step.id} type="button" {...pressable(step)}>
+              {listText(step)}
+            </button>
+          ))}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** The ＋ buttons on the lines that leave a step. They follow the step in the keyboard's order. */
+function Pluses({ lines, from }: { lines: Line[]; from: string }) {
+  return lines.map(({ edges, plus }) => {
+    const insert = edges.find((e) => e.from === from && e.insert)?.insert;
+    if (!insert || !plus) {
+      return null;
+    }
+    const { label, onClick } = insert;
+    return (
+      <button
+        key={label}
+        type="button"
+        className="flow-plus"
+        style={styleOf(plus)}
+        aria-label={label}
+        title={label}
+        onClick={onClick}
+      >
+        <PlusOutlined aria-hidden />
+      </button>
+    );
+  });
+}
+
+/** Returns the triangle at the end of a line. */
+function arrowOf(corners: Point[]): string {
+  const [before, tip] = corners.slice(-2);
+  if (!before || !tip) {
+    return "";
+  }
+  const [dx, dy] = [Math.sign(tip.x - before.x), Math.sign(tip.y - before.y)];
+  const [x, y] = [tip.x - 7 * dx, tip.y - 7 * dy];
+  return `${tip.x},${tip.y} ${x + 3.5 * dy},${y + 3.5 * dx} ${x - 3.5 * dy},${y - 3.5 * dx}`;
+}
+
+function Lines({ lines, selected }: { lines: Line[]; selected?: string }) {
+  const isSelected = (line: Line) => line.edges.some((e) => e.from === selected);
+  // Where lines run together, the last one is seen.
+  const weightOf = (line: Line) => 2 * Number(isSelected(line)) + Number(line.taken);
+  return (
+    <svg className="flow-lines" aria-hidden>
+      {[...lines]
+        .sort((a, b) => weightOf(a) - weightOf(b))
+        .map((line) => {
+          // Dashes count from the arrow, so that they coincide where lines run together.
+          const points = [...line.corners]
+            .reverse()
+            .map(({ x, y }) => `${x},${y}`)
+            .join(" ");
+          const { label } = line;
+          return (
+            <g
+              key={points}
+              className={classes(
+                line.back && "flow-back",
+                line.taken && "flow-taken",
+                isSelected(line) && "flow-leaving",
+              )}
+            >
+              <polyline points={points} />
+              <polygon points={arrowOf(line.corners)} />
+              {label && (
+                <text
+                  x={label.box.x + (label.upright ? 6.5 : 0)}
+                  y={label.box.y + (label.upright ? 0 : 12)}
+                  writingMode={label.upright ? "vertical-rl" : undefined}
+                >
+                  {label.text}
+                </text>
+              )}
+            </g>
+          );
+        })}
+    </svg>
+  );
+}
+
+function Legend({ graph }: { graph: Graph }) {
+  const walked = graph.steps.some((s) => s.state === "done") || graph.edges.some((e) => e.taken);
+  const signs = [
+    { shown: walked, className: "flow-sign-taken", text: "走过的" },
+    { shown: true, className: "flow-sign-ahead", text: walked ? "没走的" : "往下办" },
+    { shown: graph.edges.some((e) => e.back), className: "flow-sign-back", text: "退回、重来" },
+    { shown: graph.steps.some((s) => s.aside), className: "flow-sign-aside", text: "遇到情况才办" },
+  ];
+  return signs
+    .filter((sign) => sign.shown)
+    .map(({ className, text }) => (
+      <span key={text} className="flow-sign">
+        <i className={className} /> {text}
+      </span>
+    ));
+}

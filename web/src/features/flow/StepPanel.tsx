@@ -1,0 +1,80 @@
+import { Button } from "antd";
+import { Fragment, lazy, Suspense, useState } from "react";
+import type { CaseDetail, Forecast } from "../../api/types";
+import { shortDay } from "../../lib/dates";
+import { Below } from "./Below";
+import { Clocks } from "./Clocks";
+import { expectedDay, type ServerGraph, type ServerStep } from "./fromServer";
+
+const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
+
+interface Props {
+  detail: CaseDetail;
+  graph: ServerGraph;
+  step: ServerStep;
+  forecast?: Forecast;
+}
+
+/** Shows one step of a case: who acts and when, where it leads, its legal basis, its deadlines, and what a delay would mean. */
+export function StepPanel({ detail, graph, step, forecast }: Props) {
+  const [trying, setTrying] = useState(false);
+  const { number } = detail.case;
+  const { mark, stages = [] } = step;
+  const clocks = detail.deadlines.filter((d) => mark?.clocks?.includes(d.clock));
+  const stage = detail.procedure.stages.find((s) => stages.includes(s.name));
+  const expected = expectedDay(step, forecast);
+  const ways = graph.edges
+    .filter((e) => e.from === step.id)
+    .map((e) => `${graph.steps.find((s) => s.id === e.to)?.title}${e.label ? `（${e.label}）` : ""}`);
+  const basis = stage?.basis.text;
+  const facts = [
+    ["情况", stateOf(step, expected)],
+    ["谁办", mark?.by ?? step.who],
+    ["何时办", step.when],
+    ["下一步", ways.join("；")],
+    // A deadline names its own basis.
+    ["依据", clocks.some((d) => d.basis.text === basis) ? undefined : basis],
+  ].filter(([, value]) => value);
+  const open = forecast?.steps.find((s) => s.bodies.length > 0 && s.graph_step === step.id);
+  return (
+    <Below label={step.title}>
+      <dl className="flow-facts">
+        {facts.map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      {clocks.length > 0 && <Clocks number={number} of={clocks} />}
+      {open && (
+        <p>
+          <Button aria-expanded={trying} onClick={() => setTrying(!trying)}>
+            试算：这一步换一天办会怎样
+          </Button>
+        </p>
+      )}
+      {open && trying && (
+        <Suspense>
+          <CaseForecast number={number} step={open.step} />
+        </Suspense>
+      )}
+    </Below>
+  );
+}
+
+function stateOf({ mark, optional }: ServerStep, expected?: string): string {
+  switch (mark?.state) {
+    case "done":
+      return `${shortDay(mark.day)}完成`;
+    case "stopped":
+      return `没有办完，${shortDay(mark.day)}结束`;
+    case "current":
+      return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，到${shortDay(mark.day)}止` : ""}`;
+    default:
+      if (optional || mark?.state === "offered") {
+        return "需要时再办";
+      }
+      return expected ? `还没有到，预计${shortDay(expected)}完成` : "还没有到";
+  }
+}

@@ -1,0 +1,89 @@
+// Turns the server's graph of a case or of a procedure into what the picture draws.
+import type { components } from "../../api/schema";
+import type { Forecast } from "../../api/types";
+import { shortDay } from "../../lib/dates";
+import type { Graph, Phase, Step } from "./types";
+
+export type ServerGraph = components["schemas"]["ProcedureGraph"];
+export type ServerStep = ServerGraph["steps"][number];
+
+/** Formats a day for the little room in a step: 9月15日, and in another year 2028年1月. */
+const briefDay = (day?: string) =>
+  shortDay(day)
+    .replace(/（.*/, "")
+    .replace(/(年\d+月).*/, "$1");
+
+/** Returns the graph to draw. A forecast gives the steps ahead their expected days. */
+export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
+  return {
+    phases: graph.phases.map(toPhase),
+    steps: graph.steps.map((step) => ({
+      id: step.id,
+      phase: step.phase,
+      title: step.title,
+      note: noteOf(step, forecast),
+      state: step.mark && stepStates[step.mark.state],
+      end: step.kind === "end",
+      aside: step.exception,
+      optional: step.optional,
+      group: step.group,
+      busy: Boolean(step.count),
+      badge: badgeOf(step),
+    })),
+    edges: graph.edges,
+  };
+}
+
+const stepStates: Partial<Record<string, Step["state"]>> = { done: "done", current: "now", stopped: "stopped" };
+
+function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phase {
+  const phase = { id: name, title: name };
+  switch (state) {
+    case "done":
+      return { ...phase, state: "done", note: `${briefDay(to)}完成` };
+    case "current":
+      return { ...phase, state: "now", note: `${briefDay(from)}起` };
+    case "stopped":
+      return { ...phase, note: `${briefDay(to)}结束` };
+    default:
+      return phase;
+  }
+}
+
+/** Returns the day on which the forecast expects a step to be done. */
+export function expectedDay(step: ServerStep, forecast?: Forecast): string | undefined {
+  return forecast?.steps.find((s) => s.graph_step === step.id)?.to;
+}
+
+function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
+  const { mark, count, who, when } = step;
+  if (count) {
+    return `${count.open} 件在办`;
+  }
+  switch (mark?.state) {
+    case "done":
+      return mark.by ?? briefDay(mark.day);
+    case "current":
+      return mark.day ? `${briefDay(mark.day)}截止` : "进行中";
+    case "stopped":
+      return "没有办完";
+    default: {
+      const day = expectedDay(step, forecast);
+      return day ? `预计${briefDay(day)}` : (when ?? who);
+    }
+  }
+}
+
+function badgeOf({ mark, count, optional }: ServerStep): Step["badge"] {
+  if (count?.late) {
+    return { text: `${count.late} 件超期`, tone: "red" };
+  }
+  if (mark?.late) {
+    return { text: "已超期", tone: "red" };
+  }
+  if (count && optional) {
+    return { text: `${count.open} 件`, tone: "grey" };
+  }
+  const rounds = mark?.state === "ahead" ? 0 : (mark?.rounds ?? 0);
+  return rounds > 1 ? { text: `第 ${rounds} 次`, tone: "grey" } : undefined;
+}

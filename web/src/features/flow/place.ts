@@ -1,0 +1,279 @@
+// Places the steps: each phase top to bottom, and the phases side by side in as many rows as the width needs.
+import { Graph as Dagre, layout as runDagre } from "@dagrejs/dagre";
+import { type Box, roundDown, roundUp, textWidth } from "./geometry";
+import type { Edge, Graph, Phase, Step } from "./types";
+
+const margin = 16;
+const headHeight = 32;
+const columnGap = 24;
+const leastPhaseGap = 32;
+const mostPhaseGap = 80;
+const groupPadding = 8;
+const groupHeadHeight = 24;
+/** The padding and the border of a step, left and right together. */
+const stepPadding = 20;
+
+/** Below this width the phases stand below one another. */
+export const narrowWidth = 480;
+
+/** A single step, or the steps of a parallel group in their frame. */
+export interface Block {
+  steps: Step[];
+  box: Box;
+}
+
+export interface PlacedPhase {
+  phase: Phase;
+  box: Box;
+  head: Box;
+  blocks: Block[];
+  steps: { step: Step; box: Box }[];
+  optional?: { steps: Step[]; box: Box };
+}
+
+export interface Placement {
+  phases: PlacedPhase[];
+  height: number;
+}
+
+/** The room between a step and the next one. It is larger where the lines carry a ＋. */
+const rowGapOf = (graph: Graph) => (graph.edges.some((e) => e.insert) ? 48 : 24);
+
+/** How much room the steps of a phase may take. */
+interface Fit {
+  /** The width from which the title of a step takes two lines. */
+  text: number;
+  columns: number;
+  /** Reports whether a step off the usual way gets a column beside it. Any other stands below the phase's last step. */
+  isBeside: (step: Step, inLongestPhase: boolean) => boolean;
+}
+
+/** The fits from the widest to the narrowest. */
+const fits: Fit[] = [
+  { text: 124, columns: 3, isBeside: () => true },
+  { text: 124, columns: 3, isBeside: (step) => !step.end },
+  { text: 92, columns: 3, isBeside: (step) => !step.end },
+  { text: 92, columns: 2, isBeside: (step) => !step.end },
+  { text: 92, columns: 2, isBeside: (_, inLongestPhase) => inLongestPhase },
+];
+
+/** Places all phases within the width. A folded phase shows only its heading. */
+export function placePhases(graph: Graph, width: number, folded: string[]): Placement {
+  const narrow = width < narrowWidth;
+  const shown = graph.phases.filter((phase) => graph.steps.some((s) => s.phase === phase.id));
+  const room = roundDown(width) - 2 * margin;
+  const attempts = (narrow ? fits.slice(0, 1) : fits).map((fit) => {
+    const phases = shown.map((phase) => {
+      const steps = folded.includes(phase.id) ? [] : graph.steps.filter((s) => s.phase === phase.id);
+      return placeSteps(graph, phase, steps, { ...fit, room, narrow });
+    });
+    return narrow ? phases.map((p) => [p]) : wrap(phases, room);
+  });
+  const rows = attempts.reduce((best, attempt) => (attempt.length < best.length ? attempt : best));
+  let top = narrow ? 8 : 16;
+  let bottom = top;
+  for (const row of rows) {
+    const spare = room - row.reduce((sum, p) => sum + p.box.width, 0);
+    // Lines from the row above reach the first phase from its left.
+    const indent = rows.length > 1 && spare >= 8 + leastPhaseGap * (row.length - 1) ? 8 : 0;
+    const gap = Math.min(mostPhaseGap, roundDown((spare - indent) / Math.max(1, row.length - 1)));
+    let left = margin + indent;
+    for (const phase of row) {
+      move(phase, left, top);
+      left += phase.box.width + gap;
+    }
+    bottom = Math.max(...row.map((p) => p.box.y + p.box.height));
+    top = bottom + (row.every((p) => folded.includes(p.phase.id)) ? 8 : rowGapOf(graph) + (narrow ? 0 : 8));
+  }
+  return { phases: rows.flat(), height: bottom + 32 };
+}
+
+/** Divides the phases into the fewest rows that fit, and makes these about equally wide. */
+function wrap(phases: PlacedPhase[], room: number): PlacedPhase[][] {
+  const fill = (limit: number) => {
+    const rows: PlacedPhase[][] = [];
+    for (const phase of phases) {
+      const row = rows.at(-1);
+      if (row && row.reduce((sum, p) => sum + p.box.width + leastPhaseGap, phase.box.width) <= limit) {
+        row.push(phase);
+      } else {
+        rows.push([phase]);
+      }
+    }
+    return rows;
+  };
+  const fewest = fill(room).length;
+  let limit = room;
+  while (limit > 0 && fill(limit - 16).length === fewest) {
+    limit -= 16;
+  }
+  return fill(limit);
+}
+
+function move(phase: PlacedPhase, x: number, y: number) {
+  const parts = [phase, ...phase.blocks, ...phase.steps, ...(phase.optional ? [phase.optional] : [])];
+  for (const box of [phase.head, ...parts.map((part) => part.box)]) {
+    box.x += x;
+    box.y += y;
+  }
+}
+
+/** Places the steps of one phase, with its heading at the origin. */
+function placeSteps(
+  graph: Graph,
+  phase: Phase,
+  all: Step[],
+  fit: Fit & { room: number; narrow: boolean },
+): PlacedPhase {
+  const { room, narrow } = fit;
+  const rowGap = rowGapOf(graph);
+  const drawn = all.filter((s) => !s.optional);
+  const sizeOf = ({ id }: Phase) => graph.steps.filter((s) => s.phase === id && !s.optional).length;
+  const isLongest = graph.phases.every((other) => sizeOf(other) <= drawn.length);
+  const below = drawn.filter((s) => s.aside && !fit.isBeside(s, isLongest));
+  const rows = [
+    ...arrangeRows(groupSteps(drawn.filter((s) => !below.includes(s))), graph.edges, narrow ? 2 : fit.columns),
+    ...below.map((step) => [[step]]),
+  ];
+  const count = Math.max(0, ...rows.map((row) => row.length));
+  const widest = roundDown((room - 16 - (count - 1) * columnGap) / count, 16);
+  const widths = Array.from({ length: count }, (_, column) => {
+    const needed = Math.max(...rows.map((row) => blockWidth(row[column] ?? [], fit.text)));
+    return narrow ? Math.min(widest, 240) : Math.min(widest, needed);
+  });
+  const blocks: Block[] = [];
+  const steps: PlacedPhase["steps"] = [];
+  let top = headHeight + 16;
+  let bottom = headHeight;
+  for (const row of rows) {
+    let left = 0;
+    for (const [column, width] of widths.entries()) {
+      const members = row[column] ?? [];
+      if (members.length > 0) {
+        const block = stack(members, graph.edges, { x: left, y: top, width, height: 0 });
+        blocks.push({ steps: members, box: block.box });
+        steps.push(...block.steps);
+        bottom = Math.max(bottom, top + block.box.height);
+      }
+      left += width + columnGap;
+    }
+    top = bottom + rowGap;
+  }
+  const columns = widths.reduce((sum, width) => sum + width + columnGap, -columnGap);
+  const heading = roundUp(textWidth(phase.title, 14) + textWidth(phase.note ?? "", 12) + 8);
+  const width = narrow ? room - 16 : Math.min(room, Math.max(columns, heading, 80));
+  const listed = all.filter((s) => s.optional);
+  const list = { x: 0, y: bottom + (rows.length > 0 ? 24 : 8), width, height: listHeight(listed, width) };
+  return {
+    phase,
+    box: { x: 0, y: 0, width, height: listed.length > 0 ? list.y + list.height : bottom },
+    head: { x: 0, y: 0, width, height: headHeight },
+    blocks,
+    steps,
+    optional: listed.length > 0 ? { steps: listed, box: list } : undefined,
+  };
+}
+
+/** Gathers the steps of each parallel group at the place of the first one. Any other step stays alone. */
+function groupSteps(steps: Step[]): Step[][] {
+  const groups = new Map<string, Step[]>();
+  for (const step of steps) {
+    const key = step.group ? `group ${step.group}` : `step ${step.id}`;
+    groups.set(key, [...(groups.get(key) ?? []), step]);
+  }
+  return [...groups.values()];
+}
+
+/** Returns rows of at most `most` columns. The first column is the usual way; it is empty where a row has only steps beside it. */
+function arrangeRows(blocks: Step[][], edges: Edge[], most: number): Step[][][] {
+  const isAside = (i: number) => Boolean(blocks[i]?.every((s) => s.aside));
+  const indexOf = (id: string) => blocks.findIndex((block) => block.some((s) => s.id === id));
+  const dagre = new Dagre().setGraph({}).setDefaultEdgeLabel(() => ({}));
+  for (const i of blocks.keys()) {
+    dagre.setNode(String(i), { width: 1, height: 1 });
+  }
+  for (const to of blocks.keys()) {
+    const sources = edges.filter((e) => !e.back && indexOf(e.to) === to).map((e) => indexOf(e.from));
+    const earlier = sources.filter((from) => from >= 0 && from < to).sort((a, b) => a - b);
+    // A detour stands below the first step that leads to it, and does not push the usual way down.
+    const above = isAside(to) ? earlier.slice(0, 1) : earlier.filter((from) => !isAside(from));
+    // A step of the usual way that is entered only from another phase stands below the one before it.
+    const before = [...blocks.keys()].filter((i) => i < to && !isAside(i) && !isAside(to)).slice(-1);
+    for (const from of above.length > 0 ? above : before) {
+      dagre.setEdge(String(from), String(to));
+    }
+  }
+  if (blocks.length > 0) {
+    runDagre(dagre);
+  }
+  const levelOf = (i: number): number => dagre.node(String(i)).y;
+  const levels = [...new Set([...blocks.keys()].map(levelOf))].sort((a, b) => a - b);
+  const firstAsideColumn = blocks.some((_, i) => !isAside(i)) ? 1 : 0;
+  const columns = new Map<string, number>();
+  return levels.flatMap((level) => {
+    const rows: Step[][][] = [];
+    const members = [...blocks.entries()].filter(([i]) => levelOf(i) === level);
+    for (const [i, block] of members.sort(([a], [b]) => Number(isAside(a)) - Number(isAside(b)))) {
+      // A step stays in the column of the one before it, or else takes the next free one.
+      const above = (dagre.predecessors(String(i)) ?? []).map((j) => columns.get(j) ?? 0);
+      const wanted = Math.max(above.length > 0 ? Math.min(...above) : 0, isAside(i) ? firstAsideColumn : 0);
+      let row = rows.at(-1);
+      if (!row || Math.max(wanted, row.length) >= most) {
+        row = [];
+        rows.push(row);
+      }
+      while (row.length < wanted) {
+        row.push([]);
+      }
+      columns.set(String(i), row.length);
+      row.push(block);
+    }
+    return rows;
+  });
+}
+
+/** The width is a multiple of two cells, so that a line can leave from the middle. */
+function blockWidth(steps: Step[], most: number): number {
+  const widths = steps.map((s) =>
+    Math.max(textWidth(s.title, 13), Math.min(108, textWidth(s.note ?? "", 12) + (s.state === "done" ? 14 : 0))),
+  );
+  const text = Math.min(most, Math.max(60, ...widths));
+  return roundUp(text + stepPadding, 16) + (steps.length > 1 ? 2 * groupPadding : 0);
+}
+
+/** Places the steps of a block below one another, at the corner and with the width of `at`. */
+function stack(members: Step[], edges: Edge[], at: Box) {
+  const padding = members.length > 1 ? groupPadding : 0;
+  const width = at.width - 2 * padding;
+  let bottom = at.y + (members.length > 1 ? groupHeadHeight : 0);
+  const steps = members.map((step, i) => {
+    const follows = edges.some((e) => e.from === members[i - 1]?.id && e.to === step.id);
+    const lines = textWidth(step.title, 13) > width - stepPadding ? 2 : 1;
+    const y = i === 0 ? bottom : bottom + (follows ? 24 : 8);
+    const box = { x: at.x + padding, y, width, height: 16 + 16 * lines + (step.note ? 16 : 0) };
+    bottom = y + box.height;
+    return { step, box };
+  });
+  return { steps, box: { ...at, height: bottom + padding - at.y } };
+}
+
+/** The height of the list of optional steps: a lead-in, and the steps in lines of 24 px that break only between two steps. */
+function listHeight(steps: Step[], width: number): number {
+  let lines = 1;
+  let used = 48;
+  for (const step of steps) {
+    const needed = Math.min(width, textWidth(listText(step), 12) + 12);
+    if (used + needed > width) {
+      lines++;
+      used = 0;
+    }
+    used += needed;
+  }
+  return 24 * lines;
+}
+
+/** The text of an optional step in its list. */
+export function listText({ title, state, badge, note }: Step): string {
+  const remark = badge?.text ?? (state === "now" ? note : undefined);
+  return `${state === "done" ? "✓" : ""}${title}${remark ? `（${remark}）` : ""}`;
+}

@@ -1,0 +1,87 @@
+import { useQuery } from "@tanstack/react-query";
+import { Select } from "antd";
+import { useMemo } from "react";
+import { Link } from "react-router";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { Loaded } from "../../components/Loaded";
+import { LoadMore } from "../../components/LoadMore";
+import { CardTag } from "../../components/Tags";
+import { useFilters } from "../../components/useFilters";
+import { usePages } from "../../components/usePages";
+import { shortDay } from "../../lib/dates";
+import { compact } from "../../lib/filters";
+import { Below } from "../flow/Below";
+import { FlowPicture } from "../flow/FlowPicture";
+import { toPicture } from "../flow/fromServer";
+
+/** Shows how many open and late cases stand on each step of a procedure, and lists those of the selected step. */
+export default function StepCounts() {
+  const [search, set] = useFilters();
+  const kind = search.get("flow") ?? "";
+  const selected = search.get("step") ?? undefined;
+  const procedures = useQuery({ queryKey: keys.procedures, queryFn: () => data(api.GET("/api/v1/procedures")) });
+  const graph = useQuery({
+    queryKey: keys.cases({ graph: kind }),
+    queryFn: () => data(api.GET("/api/v1/procedures/{kind}/graph", { params: { path: { kind } } })),
+  });
+  const picture = useMemo(() => graph.data && toPicture(graph.data), [graph.data]);
+  const step = picture?.steps.find((s) => s.id === selected);
+  const isEmpty = picture?.steps.every((s) => !s.busy);
+  return (
+    <div className="panel">
+      <div className="row ops-flow-bar">
+        <Select
+          aria-label="事项"
+          showSearch={{ optionFilterProp: "label" }}
+          value={procedures.data && kind}
+          loading={procedures.isPending}
+          options={procedures.data?.map((p) => ({ value: p.kind, label: p.name }))}
+          onChange={(flow) => set({ flow, step: undefined })}
+        />
+        <span className="muted">{isEmpty ? "这个事项没有在办的。" : "点环节，列出停在那里的办件。"}</span>
+      </div>
+      <Loaded query={{ ...graph, data: picture }} rows={8}>
+        {(shown) => <FlowPicture key={kind} graph={shown} selected={selected} onSelect={(id) => set({ step: id })} />}
+      </Loaded>
+      {step && (
+        <Below key={step.id} label={`停在「${step.title}」的办件`}>
+          <Standing kind={kind} step={step.id} />
+        </Below>
+      )}
+    </div>
+  );
+}
+
+function Standing(filter: { kind: string; step: string }) {
+  const pages = usePages(keys.cases(filter), (after) =>
+    data(api.GET("/api/v1/cases", { params: { query: { ...filter, ...compact({ after }), limit: 30 } } })),
+  );
+  return (
+    <Loaded query={pages} rows={3}>
+      {(rows) =>
+        rows.length === 0 ? (
+          <p className="muted">现在没有。</p>
+        ) : (
+          <>
+            <ul className="ops-standing">
+              {rows.map((c) => (
+                <li key={c.number}>
+                  <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
+                  <span className="muted num">{c.number}</span>
+                  <CardTag card={c.card} />
+                  <span>
+                    {[c.next_who && `等 ${c.next_who}`, c.next_day && `${shortDay(c.next_day)}前`]
+                      .filter(Boolean)
+                      .join("，")}
+                  </span>
+                </li>
+              ))}
+            </ul>
+            <LoadMore pages={pages} />
+          </>
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,9 +1,10 @@
 import { Alert } from "antd";
-import { Fragment } from "react";
+import { Fragment, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Finding } from "../../api/types";
-import { isAsked } from "../../lib/form";
-import { FindingItem } from "../launch/CheckPanel";
+import { isPremature } from "../../lib/findings";
+import { isAsked, isSameValue } from "../../lib/form";
+import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
 import type { useLinkedForm } from "./useLinkedForm";
 import "../launch/form.css";
@@ -17,6 +18,7 @@ interface Props {
 /** The form of a child case: what its parent gives, to be read, and the rest, to be filled in. */
 export default function LinkedForm({ linked, refused, tried }: Props) {
   const { procedure, error, given, form, findings } = linked;
+  const [first] = useState(form);
   if (!procedure) {
     return error ? (
       <Alert type="warning" showIcon title={errorMessage(error)} />
@@ -52,13 +54,10 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
         refused={refused}
         showAll={tried}
       />
-      <ul className="findings" aria-live="polite">
-        {findings
-          .filter((f) => f.level !== "block" || !shown(f))
-          .map((f) => (
-            <FindingItem key={f.code + f.message} finding={f} />
-          ))}
-      </ul>
+      <FindingList
+        findings={findings.filter((f) => f.level !== "block" || !shown(f))}
+        isPremature={(f) => !tried && isPremature(f, form, !isSameValue(form, first))}
+      />
     </div>
   );
 }

@@ -26,9 +26,8 @@ export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMa
     .filter(
       (field) => !isSameValue(filing.form[field], undefined) || (named.includes(field) && isScalar(filing, field)),
     );
-  const isBelow = (field = "") => named.includes(field) || edited.includes(field);
   const facts = withoutMatter ? [] : matter.facts.filter((fact) => !fact.fields?.some((f) => edited.includes(f)));
-  const line = withoutMatter || isBelow(matter.line_field) ? "" : matter.line;
+  const line = withoutMatter || edited.includes(matter.line_field ?? "") ? "" : matter.line;
   const quoted = [...facts.flatMap((fact) => fact.fields ?? []), line ? matter.line_field : ""];
   const main = filled.filter((field) => named.includes(field) && !quoted.includes(field));
   const rest = filled.filter((field) => !named.includes(field) && !quoted.includes(field));
@@ -38,7 +37,7 @@ export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMa
       {line && <h2>{line}</h2>}
       <dl className="fact-lines">
         {facts
-          .filter((fact) => !titles.includes(fact.title))
+          .filter((fact) => !titles.some((title) => title?.startsWith(fact.title)))
           .map((fact) => (
             <div key={fact.title}>
               <dt>{fact.title}</dt>

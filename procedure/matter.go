@@ -124,7 +124,11 @@ func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
 
 // Count returns an integer field, or the length of a list, with its unit as a fact: 5 人.
 func (s MatterSource) Count(title, field, unit string) MatterFact {
-	return CountFact(title, s.Number(field), unit)
+	fact := CountFact(title, s.Number(field), unit)
+	if _, isNumber := s.values[field].(json.Number); isNumber {
+		fact.Fields = []string{field}
+	}
+	return fact
 }
 
 // CountFact returns a number with its unit as a fact. Zero has no text.

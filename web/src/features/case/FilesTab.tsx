@@ -47,7 +47,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
     {
       key: "notices",
       title: "公告",
-      names: notices.map((n) => n.title.replace(`${detail.case.title}：`, "")),
+      names: notices.map((n) => shortTitle(n, detail)),
       rows: <Notices detail={detail} />,
     },
     { key: "archive", title: "附件", names: own.map((p) => p.name), rows: own.map(paperRow) },
@@ -111,6 +111,11 @@ function paperRow(p: Paper) {
   return <Row key={`${p.link}${p.at}${p.what}`} name={name} at={p.at} note={p.what} />;
 }
 
+/** The title of a notice without that of its case. */
+function shortTitle(n: CaseDetail["notices"][number], detail: CaseDetail): string {
+  return n.no && n.subject ? `第 ${n.no} 号：${n.subject}` : n.title.replace(`${detail.case.title}：`, "");
+}
+
 /** What the case has published, the newest first. */
 function Notices({ detail }: CaseProps) {
   const { notices, case: c } = detail;
@@ -118,7 +123,7 @@ function Notices({ detail }: CaseProps) {
     .map((n, i) => (
       <li key={n.id} className="paper-row notice">
         <span className="paper-name">
-          <Link to={`/notices/${encodeURIComponent(n.id)}`}>{n.title.replace(`${c.title}：`, "")}</Link>{" "}
+          <Link to={`/notices/${encodeURIComponent(n.id)}`}>{shortTitle(n, detail)}</Link>{" "}
           {notices.slice(0, i).some((o) => o.title === n.title) && <span className="tag tag-yellow">再次公示</span>}
         </span>
         <NoticeState notice={n} />

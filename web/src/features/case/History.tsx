@@ -154,7 +154,9 @@ function Words({ line, text, detail, replaced }: WordsProps) {
       <Replaced how={line.replaced} />
       {line.notices.map((n) => (
         <span key={n.seq}>
-          <Link to={noticePage(payloadOf(n).notice)}>{shorten(`《${payloadOf(n).title}》`)}</Link>
+          <Link to={noticePage(payloadOf(n).notice)}>
+            {shorten(`《${payloadOf(n).subject ?? payloadOf(n).title}》`)}
+          </Link>
           <Replaced how={replaced.get(n.seq)} />
         </span>
       ))}

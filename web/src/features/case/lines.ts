@@ -21,6 +21,7 @@ interface Payload {
   stage?: string;
   label?: string;
   title?: string;
+  subject?: string;
   name?: string;
   notice?: string;
   corrects?: string;
@@ -197,7 +198,10 @@ export function briefOf(line: Line): string {
     return `${actor.name}：${p.label?.replace(/…$/, "")}`;
   }
   if (type === "case.started") {
-    return `${actor.name} 发起`;
+    return `${actor.name} 发起${line.notices.length > 0 ? "，发布" : ""}`;
+  }
+  if (type === "notice.posted" && isSystem(actor)) {
+    return `发布《${p.subject ?? p.title}》`;
   }
   if (type === "child.opened" && line.count === 1) {
     return `${isSystem(actor) ? "" : `${actor.name} `}发起${p.name}`;

@@ -21,14 +21,17 @@ export function shareDone(graph: Graph, phase: Graph["phases"][number]): number 
 /** The next steps that somebody has to take, each with its planned day, or else with the post that takes it. */
 export function nextSteps(graph: Graph, days: Day[]): { id: string; title: string; note: string }[] {
   const reached = graph.steps.map((s) => isUsual(s) && s.mark?.state !== "ahead").lastIndexOf(true);
-  return graph.steps
+  const steps = graph.steps
     .slice(reached + 1)
     .filter((s) => isUsual(s) && s.kind === "task")
     .slice(0, 4)
     .map(({ id, title, stages, who = "", when }) => {
       const planned = days.find((d) => d.state === "coming" && stages?.includes(d.stage ?? ""));
-      return { id, title, note: planned ? describeDay(planned) : [when, who].filter(Boolean).join("：") };
+      const note = planned ? describeDay(planned) : [when, who].filter(Boolean).join("：");
+      return { id, title, note, day: planned?.day ?? "" };
     });
+  // Steps that run side by side may be due in another order than they are drawn.
+  return steps.every((s) => s.day) ? steps.sort((a, b) => a.day.localeCompare(b.day)) : steps;
 }
 
 function describeDay({ day, chosen, earliest }: Day): string {

@@ -14,7 +14,7 @@ export interface FormLayout {
   folded: Section[];
 }
 
-const mostShown = 6;
+const mostShown = 7;
 const longestShown = 90;
 
 /** Arranges the filled fields of a case's form. What the title or the matter says already is left out, unless it was corrected or `whole` is set. */
@@ -36,7 +36,10 @@ export function arrangeForm(
     line.text.length <= longestShown &&
     !line.text.includes("\n") &&
     !["table", "file"].includes(filing.ui.widgets?.[line.field] ?? "");
-  const shown = whole ? [] : sections.flatMap((s) => s.lines.filter(isShort)).slice(0, mostShown);
+  const short = whole ? [] : sections.map((s) => s.lines.filter(isShort)).filter((lines) => lines.length > 0);
+  // Only the first section is divided, if it is too long.
+  const fitting = short.filter((_, i) => i === 0 || short.slice(0, i + 1).flat().length <= mostShown);
+  const shown = fitting.flat().slice(0, mostShown);
   const folded = sections
     .map(({ title, lines }) => ({ title, lines: lines.filter((line) => !shown.includes(line)) }))
     .filter((s) => s.lines.length > 0);

@@ -105,12 +105,20 @@ func (s *slipRun) findSpoiledFields() bool {
 		return false
 	}
 	isStored := slices.Contains(changes, field)
+	dropped := slices.DeleteFunc(slices.Clone(changes), func(other string) bool { return other == field || !s.hasDropped(other, clean) })
 	s.fields = slices.DeleteFunc(changes, func(table string) bool { return !strings.Contains(string(encode(clean[table])), `"`+field+`":`) })
 	s.isConsumed = !isStored && len(s.fields) == 0
 	if isStored || s.isConsumed {
-		s.fields = []string{field}
+		s.fields = append([]string{field}, dropped...)
 	}
 	return true
+}
+
+// hasDropped reports whether the server has discarded another value of the entry because of the slip, such as the reason for an overrun.
+// Whoever corrects the slip types it again. clean is the form that the entry should have left.
+func (s *slipRun) hasDropped(field string, clean Object) bool {
+	isTyped := slices.ContainsFunc(s.clean.Targets, func(t Target) bool { return t.step == s.step && t.value.path[0] == field })
+	return isTyped && isSameValue(s.entry.form[field], clean[field]) && isSameValue(s.states[s.number].form[field], nil)
 }
 
 // drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after the end of its case.

@@ -175,7 +175,7 @@ func splitSentences(text string) []string {
 
 var (
 	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of notices and events.
-	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|经过第 ?\d+ ?条|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
+	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|核对码 ?[0-9a-f]{8}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|经过第 ?\d+ ?条|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
 	// listVersion matches the number of a list's version. A correction publishes one more.
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
 	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was asked by mistake.

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// forgetControls makes the program forget who has created or reset an account.
+// forgetControls makes the program forget who has created or reset an account, whenever somebody signs in or changes a password.
 func forgetControls(t *testing.T, w *World) {
 	next := w.program.Handler
 	w.program.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		next.ServeHTTP(rw, r)
-		if strings.HasSuffix(r.URL.Path, "/session/password") {
+		if strings.Contains(r.URL.Path, "/session") && r.Method != http.MethodGet {
 			require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec("DELETE FROM account_controls").Error)
 		}
 	})

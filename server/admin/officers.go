@@ -24,9 +24,7 @@ const singleOfficeWarning = "现在任命、停用和重置密码马上生效，
 	"系统不拦，只记入管理记录。"
 
 // verificationAdvice says which steps wait until accounts are verified.
-const verificationAdvice = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；" +
-	"重置过的账号，要同重置的人或者他新建、重置的另一个账号会签的，也要先核实。" +
-	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
+const verificationAdvice = "计票、监票、录入表决票、回访和各种复核，要先由审计或者运行监控在「运行监控」里核实本人。"
 
 // savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor of area, the account
 // is also marked as trusted there, unless the area contains a district that already has its own three officers.
@@ -82,7 +80,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		return nil, err
 	}
 	if v.Apart && len(unverified) > 0 {
-		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。%s", len(unverified), verificationAdvice))
+		v.Notes = append(v.Notes, fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
 	}
 	var urgent []string
 	for _, a := range unverified {

@@ -1,6 +1,7 @@
 // The link of a message to a task: a phone gets the light page, which has the console's forms on other libraries.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { violations } from "./access.mjs";
 import { serving, shot } from "./browser.mjs";
 import { Play } from "./play.mjs";
 import { cookieOf, demoPassword } from "./sessions.mjs";
@@ -59,7 +60,7 @@ test("on a phone one signs in and answers without the console", () =>
     await page.goto(link);
     await page.getByText("您已经办理：退回申请单位补正").waitFor();
 
-    // The applicant's task is a form, which only the console has.
+    // The applicant's task is a long form, which only the console has.
     await follow(page, "tjj.sun", number);
     await page.locator(".ant-drawer #f_need").waitFor();
     assert.equal(new URL(page.url()).search, "");
@@ -95,6 +96,57 @@ test("when a colleague answers first, the opinion stays and the page says who di
     assert.equal(await page.locator("#opinion").inputValue(), "不属于区级事项。");
     await page.reload();
     await page.getByLabel("没有提交的意见").getByText("不属于区级事项。").waitFor();
+  }));
+
+test("on a phone a short form is filled in without the console, and survives a reload and a lost reply", () =>
+  visit("phone", async (page) => {
+    const day = (await play.ask("jd01.jin", "GET", "/clock")).now.slice(0, 10);
+    const form = {
+      title: "音响租赁",
+      item: "活动服务",
+      supplier: "示例-东风商行",
+      amount: 300_000,
+      budget_line: "社区工作经费",
+      from: day,
+    };
+    const { number } = await play.ask("jd01.jin", "POST", "/cases", { kind: "small-purchase", form });
+    await play.answer("jd01.shao", number, "approval", "agree");
+    await follow(page, "jd01.jin", number);
+    await page.locator(".answer").first().click();
+    await page.getByLabel("验收日期").and(page.locator("input")).fill(day);
+    await page.locator("#f_final").fill("2,800");
+    await page.locator("#opinion").fill("设备完好，已经");
+    await page
+      .locator("input[type=file]")
+      .setInputFiles({ name: "发票.txt", mimeType: "text/plain", buffer: Buffer.from("发票") });
+    await page.getByRole("link", { name: "发票.txt" }).waitFor();
+
+    await page.reload();
+    assert.equal(await page.locator("#f_final").inputValue(), "2,800.00");
+    assert.equal(await page.locator("#opinion").inputValue(), "设备完好，已经");
+    assert.equal(await page.locator(".task-page").count(), 1, "the console has opened");
+    await shot(page, "message-short-form");
+    assert.deepEqual(await violations(page), []);
+
+    const submit = page.locator(".act [type=submit]");
+    await page.route("**/tasks/*/actions", (route) => route.abort());
+    await submit.click();
+    await page.locator(".act-foot").getByText("网络不通").waitFor();
+    assert.equal(await page.locator("#opinion").inputValue(), "设备完好，已经");
+
+    // The answer arrives, and its reply does not.
+    await page.route("**/tasks/*/actions", async (route) => {
+      await route.fetch();
+      await route.abort();
+    });
+    await submit.click();
+    await page
+      .getByText(/您已经办理|已提交/)
+      .first()
+      .waitFor();
+    const { filing, tasks } = await play.ask("jd01.jin", "GET", `/cases/${number}`);
+    assert.deepEqual([filing.form.final, filing.form.accepted_on], [280_000, day]);
+    assert.equal(tasks.find((t) => t.stage === "acceptance").opinion, "设备完好，已经");
   }));
 
 test("a wide screen gets the page of the case, with the task open", () =>

@@ -149,7 +149,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onDone }: Props) 
   );
   return (
     <Screen title={poll.question} key="choose">
-      {vote.training && <p className="r-problem">演练环境：这里的内容只供练习，不作数。</p>}
+      {vote.training && <p className="r-problem">演练环境：只供练习，不作数。</p>}
       <Standing vote={vote} onReceipt={onReceipt} />
       <Essentials poll={poll} />
       <p className="r-voter">

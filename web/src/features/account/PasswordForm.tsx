@@ -9,7 +9,8 @@ interface Values {
   again: string;
 }
 
-export function PasswordForm({ onChanged }: { onChanged: () => void }) {
+/** With `quiet` its button is not filled, for a page that has another main button. */
+export function PasswordForm({ onChanged, quiet }: { onChanged: () => void; quiet?: boolean }) {
   const [form] = Form.useForm<Values>();
   const change = useMutation({
     mutationFn: (v: Values) =>
@@ -49,7 +50,7 @@ export function PasswordForm({ onChanged }: { onChanged: () => void }) {
         <Input.Password autoComplete="new-password" maxLength={256} />
       </Form.Item>
       {change.error && <Alert type="warning" showIcon title={errorMessage(change.error)} className="account-alert" />}
-      <Button type="primary" htmlType="submit" loading={change.isPending}>
+      <Button type={quiet ? "default" : "primary"} htmlType="submit" loading={change.isPending}>
         修改密码
       </Button>
     </Form>

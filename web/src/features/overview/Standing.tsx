@@ -13,7 +13,7 @@ export function Topics({ of, area }: { of: Overview; area?: string }) {
           {t.kinds.map(({ kind, ...k }) => (
             <div key={kind}>
               <div className="overview-row">
-                <h3>{k.name}</h3>
+                {k.name !== t.title && <h3>{k.name}</h3>}
                 <Count of={{ area, kind }} n={k.open} label="在办" />
                 {k.late > 0 && <Count of={{ area, kind, focus: "late" }} n={k.late} label="超期" />}
                 {k.stuck > 0 && <Count of={{ area, kind, focus: "stuck" }} n={k.stuck} label="卡住" />}

@@ -40,6 +40,8 @@ export default defineConfig({
     // The libraries have directives for React's server components.
     rolldownOptions: {
       input: ["task.html"],
+      // The first load is one script: a browser has six connections to a server, and more files would cost another round trip.
+      output: { codeSplitting: { groups: [{ name: "task", tags: ["$initial"] }] } },
       onLog: (level, log, report) => (expected.test(`${log.code} ${log.message}`) ? undefined : report(level, log)),
     },
   },

@@ -16,6 +16,7 @@ const stepAuto = "auto"
 func (d *Definition) Flowchart() *procedure.Graph {
 	g := d.chartLines()
 	chart.Remove(g, func(s procedure.GraphStep) bool { return s.Kind == stepAuto })
+	chart.SortByFlow(g)
 	for i, s := range g.Steps {
 		g.Steps[i].Exception = isException(g, s)
 	}
@@ -146,6 +147,9 @@ func (c *charter) describeStep(l Line) procedure.GraphStep {
 		}
 	case l.Show != nil && l.Show.For != nil:
 		s.Title, s.Waits = "公示 "+l.Show.For.Length().String(), []string{DisplayClock(l.Name, nil) + "*"}
+		if investigation := d.Stage(l.Show.Objections); investigation != nil {
+			phase = investigation.phase()
+		}
 	case l.Wait != nil:
 		s.Title, s.Waits = l.Wait.Title, []string{l.Name}
 	case l.Every != nil:

@@ -27,12 +27,12 @@ type Path struct {
 	last   string            // the step, not an optional one, that was entered last
 	closed *closing
 
-	exits       []*exit
-	leave       *intervention
-	waits       map[string]string // the step of each open wait, by the wait's id
-	childKey    string            // of the linked case that was opened last
-	openStages  int
-	hasAnswered bool // the last move was the answer to a stage
+	exits        []*exit
+	intervention *intervention
+	waits        map[string]string // the step of each open wait, by the wait's id
+	childKey     string            // of the linked case that was opened last
+	openStages   int
+	hasAnswered  bool // the last move was the answer to a stage
 }
 
 // visit sums up the rounds of one step.
@@ -127,10 +127,10 @@ func (p *Path) addEvent(e procedure.Event) error {
 
 func (p *Path) intervene() {
 	reach := p.placeOf(p.last)
-	if p.leave != nil {
-		reach = max(reach, p.leave.reach)
+	if p.intervention != nil {
+		reach = max(reach, p.intervention.reach)
 	}
-	p.leave = &intervention{reach: reach}
+	p.intervention = &intervention{reach: reach}
 }
 
 // placeOf returns the index of a step in the reading order, or -1.
@@ -140,8 +140,8 @@ func (p *Path) placeOf(id string) int {
 
 func (p *Path) noteAnswer(e procedure.Event, a procedure.Answered) {
 	p.exits = slices.DeleteFunc(p.exits, func(x *exit) bool { return x.isUsed })
-	if p.leave != nil && p.leave.isUsed && p.placeOf(p.last) > p.leave.reach {
-		p.leave = nil
+	if p.intervention != nil && p.intervention.isUsed && p.placeOf(p.last) > p.intervention.reach {
+		p.intervention = nil
 	}
 	if a.Amends != nil && !a.Amends.Filled || a.Answer == procedure.Return && e.Actor.Role == procedure.Operator {
 		p.intervene()
@@ -246,12 +246,16 @@ func (p *Path) exit(e procedure.Event, step *procedure.GraphStep, x *exit) {
 	}
 }
 
-// excuse reports whether an intervention explains a move without an edge.
+// excuse reports whether an intervention explains a move without an edge. The stages that it has cut short then lead nowhere.
 func (p *Path) excuse() bool {
-	if p.leave != nil {
-		p.leave.isUsed = true
+	if p.intervention == nil {
+		return false
 	}
-	return p.leave != nil
+	p.intervention.isUsed = true
+	for _, x := range p.exits {
+		x.isUsed = x.isUsed || x.isCut
+	}
+	return true
 }
 
 // close notes the end of the case. Only an end that the workflow chooses after an answer needs an edge; all others are early ends.

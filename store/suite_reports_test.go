@@ -272,3 +272,31 @@ func testStandings(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, page.Items, 2)
 }
+
+// testPositions: the open tasks and waits of open cases are listed within the scope, and cases are found by their numbers.
+func testPositions(t *testing.T, b storetest.Bundle) {
+	now := time.Date(2026, time.September, 10, 0, 0, 0, 0, time.UTC)
+	late, waiting, closed := storetest.NewScript("A"), storetest.NewScript("B"), storetest.NewScript("C")
+	late.OpenTask("review", storetest.Office, new(now.Add(-time.Hour)))
+	late.OpenTask("hearing", storetest.Office, nil)
+	waiting.AnswerTask(waiting.OpenTask("review", storetest.Office, nil), "review", storetest.Office, false)
+	waiting.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", What: "display"})
+	closed.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", What: "display"}).Ends(procedure.Completed)
+	for number, s := range map[string]*storetest.Script{"A": late, "B": waiting, "C": closed} {
+		_, err := b.Append(t.Context(), number, s.Events)
+		require.NoError(t, err)
+	}
+	all := record.Scope{{Everything: true}}
+	found, err := b.Positions(t.Context(), all, storetest.Kind, now)
+	require.NoError(t, err)
+	require.ElementsMatch(t, []record.Position{{Number: "A", Stage: "review", Late: true}, {Number: "A", Stage: "hearing"},
+		{Number: "B", Wait: "display"}}, found)
+	found, err = b.Positions(t.Context(), record.Scope{{Users: []string{"nobody"}}}, storetest.Kind, now)
+	require.NoError(t, err)
+	require.Empty(t, found)
+	for _, numbers := range [][]string{{}, {"B"}} {
+		page, err := b.Cases(t.Context(), all, record.CaseFilter{Numbers: numbers})
+		require.NoError(t, err)
+		require.Len(t, page.Items, len(numbers))
+	}
+}

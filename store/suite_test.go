@@ -51,6 +51,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Page/Overview":               testOverview,
 		"Search/Defined":              testSearchDefined,
 		"Ops/Vacancies":               testOpsVacancies,
+		"Page/Positions":              testPositions,
 		"Page/Standings":              testStandings,
 		"TableAnswers":                testTableAnswers,
 		"Feed":                        testFeed,

@@ -31,7 +31,9 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 	w.guard(func() {
 		w.play()
 		w.verifyResults(ctx)
+		w.checkPictures()
 	})
+	w.checkPaths(ctx) // also of a script, which ends its seed early
 	records := w.records(ctx)
 	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace,
 		Records: records, Losses: w.lost}

@@ -1,0 +1,82 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestAPathOffTheGraphIsReported(t *testing.T) {
+	story(t, func(w *World) {
+		c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))
+		toJointReview(w, c)
+		events := c.Events
+		defer func() { c.Events = events }()
+		for name, f := range map[string]recordFault{
+			"a stage is skipped":        {on: `^stage\.\w+ .*"stage":"(street|community)-hearing"`, drop: true},
+			"an answer leads elsewhere": {on: `^stage.left .*"formal-review"`, from: `"accept"`, to: `"refuse"`},
+			"a stage is no step":        {on: `^stage.entered`, from: `"joint-review"`, to: `"second-review"`},
+		} {
+			c.Events = f.apply(t, events)
+			require.Equal(t, []string{"graph.path"}, violationsOf(w, func() { w.checkPaths(t.Context()) }), name)
+		}
+	})
+}
+
+func TestAClosedCaseWhosePictureGoesOnIsReported(t *testing.T) {
+	story(t, func(w *World) {
+		c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))
+		say(w.Actor(social, procedure.AdmissionOffice), c.OpenTasks()[0].ID, procedure.Refuse).Must()
+		require.Empty(t, violationsOf(w, w.checkPictures))
+		fault := plantedFault{on: "/graph", from: `"state":"done"`, to: `"state":"current"`}
+		require.Equal(t, []string{"graph.closed"}, violationsWithFault(c, fault, w.checkPictures))
+	})
+}
+
+func TestTheGraphShowsWhereCasesStand(t *testing.T) {
+	story(t, func(w *World) {
+		clerk, stranger := w.Actor(statistics, procedure.DepartmentClerk), w.Appoint(DistrictCode+"-CGJ", procedure.DepartmentClerk)
+		c := apply(w, clerk)
+		toJointReview(w, c)
+		read := func(by *Actor, path string) (g procedure.Graph) {
+			by.Get(path).Into(&g)
+			return g
+		}
+		list := func(by *Actor, query string) int {
+			var page record.Page[cases.CaseRow]
+			by.Get("/cases?kind=admission&" + query).Into(&page)
+			return len(page.Items)
+		}
+		own, whole := "/cases/"+c.Number+"/graph", "/procedures/admission/graph"
+
+		g := read(clerk, own)
+		done, current := g.Step("formal-review").Mark, g.Step("joint-review").Mark
+		require.Equal(t, procedure.MarkDone, done.State)
+		require.Equal(t, c.Tasks[0].Holder.UnitName, done.By)
+		require.Equal(t, procedure.MarkCurrent, current.State)
+		require.Equal(t, c.OpenTasks()[0].Day, current.Day)
+		require.False(t, current.Late)
+		require.Equal(t, 404, stranger.Get(own).Status)
+
+		g = read(w.Operator, whole)
+		require.Equal(t, &procedure.StepCount{Open: 1}, g.Step("joint-review").Count, "several tasks are one case")
+		require.Nil(t, g.Step("formal-review").Count)
+		require.Equal(t, []int{1, 0, 0}, []int{list(w.Operator, "step=joint-review"), list(w.Operator, "step=joint-review&overdue=true"),
+			list(w.Operator, "step=formal-review")})
+		g = read(stranger, whole)
+		require.Nil(t, g.Step("joint-review").Count)
+		require.Zero(t, list(stranger, "step=joint-review"))
+
+		w.Advance(c.OpenTasks()[0].Due.Add(time.Hour))
+		g = read(w.Operator, whole)
+		require.Equal(t, &procedure.StepCount{Open: 1, Late: 1}, g.Step("joint-review").Count)
+		require.Equal(t, 1, list(w.Operator, "step=joint-review&overdue=true"))
+		g = read(clerk, own)
+		require.True(t, g.Step("joint-review").Mark.Late)
+	})
+}

@@ -90,6 +90,12 @@ for (const [strips, code] of [
       await fromMenu(page, "退出登录");
       await page.waitForURL(`${home}/login`);
 
+      await open(page, "/handbook?for=/desk", "main img");
+      await page
+        .locator("main img")
+        .first()
+        .evaluate((picture) => picture.decode());
+
       for (const path of ["/bs", "/v", "/ps", "/gys", "/gys/login", "/gys/register"]) {
         await open(page, path);
       }

@@ -53,7 +53,6 @@ picture("task", "lxh.zhao", "/desk", "不同意", async (page) => {
   await page.locator("tr, li", { hasText: "托育需求问卷" }).getByRole("button", { name: /办理/ }).first().click();
   await page.locator(".answer").first().click();
 });
-picture("launch", street, "/launch/small-purchase", "校核");
 picture("case", street, purchase, "现在等");
 picture("flow", street, purchase, "签订合同", (page) => page.getByRole("tab", { name: /经过/ }).click());
 picture("correct", "tjj.sun", admission, "更正以后", async (page) => {

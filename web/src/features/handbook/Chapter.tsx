@@ -1,11 +1,11 @@
 import { Markdown } from "markdown-to-jsx/react";
-import { type ComponentProps, Fragment, memo } from "react";
+import { Children, type ComponentProps, Fragment, memo } from "react";
 import { Link } from "react-router";
 import { anchorOf, pathOfLink, pictureUrl } from "./pages";
 
 /** Renders a page of the handbook. HTML in its Markdown stays text. */
 export const Chapter = memo(function Chapter({ page, markdown }: { page: string; markdown: string }) {
-  const overrides = { a: { component: PageLink, props: { page } }, img: Picture, table: Table };
+  const overrides = { a: { component: PageLink, props: { page } }, img: Picture, table: Table, td: Cell };
   return (
     <Markdown
       options={{ disableParsingRawHTML: true, disableAutoLink: true, slugify: anchorOf, wrapper: Fragment, overrides }}
@@ -42,5 +42,15 @@ function Table({ children }: ComponentProps<"table">) {
     <div className="table-scroll" tabIndex={0}>
       <table className="plain-table">{children}</table>
     </div>
+  );
+}
+
+/** A cell keeps a width that can be read, unless it holds only a number or a mark. */
+function Cell({ children, style }: ComponentProps<"td">) {
+  const isShort = Children.toArray(children).join("").length <= 2;
+  return (
+    <td className={isShort ? "nowrap" : undefined} style={style}>
+      {children}
+    </td>
   );
 }

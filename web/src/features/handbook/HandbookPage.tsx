@@ -10,8 +10,7 @@ import { anchorOf, contentsPage, listParts, readPage, splitSections } from "./pa
 import { Results } from "./Results";
 import { ToChapter } from "./ToChapter";
 
-const usePage = (name: string) =>
-  useQuery({ queryKey: ["handbook", name], queryFn: () => readPage(name), staleTime: Number.POSITIVE_INFINITY });
+const parts = listParts();
 
 /** The handbook. It needs no session, so that it can be read by somebody who cannot sign in. */
 export function Component() {
@@ -26,7 +25,7 @@ export function Component() {
     <div className="handbook">
       <header className="handbook-top">
         <Link to="/handbook" className="handbook-name">
-          使用手册
+          手册目录
         </Link>
         <search>
           <SearchField
@@ -48,9 +47,8 @@ export function Component() {
 
 /** The list of all pages beside the text, with the part of the current page unfolded. */
 function Contents({ page }: { page: string }) {
-  const parts = listParts(usePage(contentsPage).data ?? "");
   return (
-    <nav className="handbook-contents" aria-label="手册目录">
+    <nav className="handbook-contents" aria-label="各章">
       {parts.map(({ reader, pages }) => (
         <details key={reader} open={pages.some(({ name }) => name === page)}>
           <summary>{reader}</summary>
@@ -66,7 +64,7 @@ function Contents({ page }: { page: string }) {
 }
 
 function Page({ page }: { page: string }) {
-  const text = usePage(page);
+  const text = useQuery({ queryKey: ["handbook", page], queryFn: () => readPage(page) });
   return (
     <Loaded query={text}>
       {(markdown) =>

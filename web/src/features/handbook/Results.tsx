@@ -1,12 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { contentsPage, pageNames, readPage } from "./pages";
+import { pageNames, readPage } from "./pages";
 import { listPassages, type Passage, search, splitMatches, splitTerms } from "./search";
 
 async function readPassages(): Promise<Passage[]> {
-  const names = pageNames.filter((name) => name !== contentsPage);
-  const pages = await Promise.all(names.map(async (name) => listPassages(name, (await readPage(name)) ?? "")));
+  const pages = await Promise.all(pageNames.map(async (name) => listPassages(name, (await readPage(name)) ?? "")));
   return pages.flat();
 }
 

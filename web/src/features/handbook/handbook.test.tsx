@@ -16,7 +16,7 @@ const render = (page: string, markdown: string) =>
 const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
 
 const pages = await Promise.all(
-  pageNames.map(async (name) => {
+  [contentsPage, ...pageNames].map(async (name) => {
     const markdown = (await readPage(name)) ?? "";
     return { name, markdown, html: render(name, markdown) };
   }),
@@ -62,11 +62,9 @@ describe("the handbook", () => {
     expect(files.filter((file) => !shown.some((source) => file.endsWith(source)))).toEqual([]);
   });
 
-  it("lists every page once in its contents", async () => {
-    const listed = listParts((await readPage(contentsPage)) ?? "").flatMap((part) =>
-      part.pages.map(({ name }) => name),
-    );
-    expect([contentsPage, ...listed].sort()).toEqual([...pageNames].sort());
+  it("lists every page once in its contents", () => {
+    const listed = listParts().flatMap((part) => part.pages.map(({ name }) => name));
+    expect(listed.sort()).toEqual([...pageNames].sort());
   });
 
   it("leaves no markup in the text", () => {
@@ -130,6 +128,10 @@ describe("search", () => {
     const all = passages.map(({ place }) => place);
     expect(missing(all)).toEqual([]);
     expect(all.filter((place, i) => all.indexOf(place) !== i)).toEqual([]);
+  });
+
+  it("leaves out the words of a question", () => {
+    expect(splitTerms("撤回怎么办")).toEqual(["撤回"]);
   });
 
   it("cuts a long line around the match", () => {

@@ -1,10 +1,12 @@
 // The files of docs/handbook. The build makes each page a script of its own, which is fetched when it is read.
 
+import contents from "../../../../docs/handbook/README.md?raw";
+
 const byFileName = <T>(files: Record<string, T>) =>
   new Map(Object.entries(files).map(([path, value]) => [path.slice(path.lastIndexOf("/") + 1), value]));
 
 const texts = byFileName(
-  import.meta.glob<string>("../../../../docs/handbook/*.md", { query: "?raw", import: "default" }),
+  import.meta.glob<string>(["../../../../docs/handbook/*.md", "!**/README.md"], { query: "?raw", import: "default" }),
 );
 
 const pictures = byFileName(
@@ -14,11 +16,14 @@ const pictures = byFileName(
 /** The page that lists all others. */
 export const contentsPage = "README";
 
-/** The names of all pages: their files without the extension. */
+/** The names of the other pages: their files without the extension. */
 export const pageNames = [...texts.keys()].map((file) => file.replace(/\.md$/, ""));
 
 /** Returns the Markdown of a page, or null if there is no such page. */
 export async function readPage(name: string): Promise<string | null> {
+  if (name === contentsPage) {
+    return contents;
+  }
   const load = texts.get(`${name}.md`);
   return load ? load() : null;
 }
@@ -76,7 +81,7 @@ export interface Part {
 }
 
 /** Reads the parts from the contents page: each heading is a reader, and each item of its list starts with a link. */
-export function listParts(contents: string): Part[] {
+export function listParts(): Part[] {
   const parts = splitSections(contents).map(({ heading, lines }) => {
     const links = [...lines.join("\n").matchAll(/^- \[(.+?)\]\((.+?)\.md\)/gm)];
     return { reader: heading, pages: links.map(([, title = "", name = ""]) => ({ name, title })) };

@@ -19,6 +19,9 @@ export interface Hit {
 const maxHits = 20;
 const excerptLength = 120;
 
+/** Words with which one asks, and which say nothing of the subject. */
+const questionWords = /怎么办|怎么样|怎么|怎样|如何|为什么|是什么|[吗呢]/g;
+
 /** Folds case and full-width letters and digits. */
 const fold = (text: string) => text.normalize("NFKC").toLowerCase();
 
@@ -40,7 +43,10 @@ export function listPassages(page: string, markdown: string): Passage[] {
 
 /** Returns what is looked for. Chinese has no spaces between words, so each pair of neighbouring characters is a term. */
 export function splitTerms(query: string): string[] {
-  const runs = fold(query).match(/\p{Script=Han}+|[a-z0-9_.-]+/gu) ?? [];
+  const runs =
+    fold(query)
+      .replace(questionWords, " ")
+      .match(/\p{Script=Han}+|[a-z0-9_.-]+/gu) ?? [];
   const terms = runs.flatMap((run) => {
     const letters = [...run];
     const isWhole = letters.length === 1 || /^[a-z0-9_.-]/.test(run);

@@ -1,5 +1,6 @@
 import { Drawer, Grid } from "antd";
 import type { ActionOffer, CaseDetail } from "../../api/types";
+import { HandbookLink } from "../../components/HandbookLink";
 import { ActTask } from "./ActTask";
 import { ActTitle } from "./ActTitle";
 
@@ -22,6 +23,7 @@ export function ActDrawer({ detail, offers, onClose }: Props) {
       size={size}
       className="act-drawer"
       title={first ? <ActTitle detail={detail} task={task} label={first.label} /> : ""}
+      extra={<HandbookLink className="only-wide" />}
       destroyOnHidden
       mask={{ closable: false }}
     >

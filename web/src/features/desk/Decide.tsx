@@ -3,6 +3,7 @@ import { App, Button, Drawer } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
+import { HandbookLink } from "../../components/HandbookLink";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
 import { useDrawerSize } from "../act/ActDrawer";
@@ -49,6 +50,7 @@ export function Decide({ rows, total, task, onTask }: Props) {
       title={task ? <Title task={task} left={left} /> : "办理"}
       extra={
         <span className="row">
+          {task && <HandbookLink className="only-wide" screen={`/cases/${caseOf(task)}`} />}
           {task && (
             <Link className="only-wide" to={`/cases/${encodeURIComponent(caseOf(task))}`}>
               打开办件

@@ -44,7 +44,7 @@ export function Incidents({ board }: { board: ElectionBoard }) {
       </div>
       <p className="muted">
         每项决定都须写明理由，随即公告。由谁决定、几日内重新投票是本平台设定的，见
-        <HandbookLink page="election-rulings" />。
+        <HandbookLink page="counting#哪些是本平台设定的" />。
       </p>
     </section>
   );

@@ -38,7 +38,7 @@ export function Component() {
         title="效能报表"
         help={
           <>
-            各环节、各单位用了多少个工作日。<HandbookLink page="overview">怎么算的</HandbookLink>
+            各环节、各单位用了多少个工作日。<HandbookLink page="overview#期限看板效能报表">怎么算的</HandbookLink>
           </>
         }
       >

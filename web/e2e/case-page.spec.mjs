@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { both } from "./access.mjs";
-import { enter, serving } from "./browser.mjs";
+import { enter, go, serving } from "./browser.mjs";
 import { recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 
@@ -61,10 +61,13 @@ it("names the matter of every case in one line and at most five facts", async ()
 it(`shows the largest cases within ${tallest} pixels on every tab, with the sentence on the first screen`, (t) =>
   at.visit("wide", async (page) => {
     const heights = [];
+    await enter(page, "audit.dou");
     for (const { number } of largestCases()) {
-      await enter(page, "audit.dou", `/cases/${number}`);
-      const bar = await page.getByRole("list", { name: "办理环节" }).boundingBox();
-      assert.ok(bar.y + bar.height < 500, `${number} begins with too much`);
+      await go(page, `/cases/${number}`);
+      await page.locator(".page-trail", { hasText: number }).waitFor();
+      await page.locator(".segment").first().waitFor();
+      const bottom = await page.locator(".case-summary").evaluate((e) => e.getBoundingClientRect().bottom + scrollY);
+      assert.ok(bottom < 500, `${number} begins with too much`);
       for (const tab of await page.getByRole("tab").all()) {
         await tab.click();
         const name = await tab.textContent();

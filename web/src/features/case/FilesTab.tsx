@@ -22,7 +22,7 @@ interface Group {
   rows: ReactNode;
 }
 
-/** Every paper of the case in one list, by group. `part` names the group to open in any case. */
+/** Every paper of the case in one list, by group. `part` may name the only group to open. */
 export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | null }) {
   const { number } = detail.case;
   const archive = useArchive(number);
@@ -53,7 +53,8 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
     { key: "archive", title: "附件", names: own.map((p) => p.name), rows: own.map(paperRow) },
     { key: "children", title: "子办件的文件", names: inChildren.map((p) => p.name), rows: inChildren.map(paperRow) },
   ].filter((group) => group.names.length > 0);
-  const fitting = chooseOpenGroups(groups.map((group) => group.names.length));
+  const named = groups.map((group) => group.key === part);
+  const open = named.includes(true) ? named : chooseOpenGroups(groups.map((group) => group.names.length));
   return (
     <div className="case-details case-files">
       <Loaded query={documents.data ? archive : documents} rows={6}>
@@ -62,8 +63,8 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
             <Fold
               key={key}
               title={title}
-              summary={fitting[i] ? `${names.length} 份` : `${names.length} 份：${[...new Set(names)].join("、")}`}
-              open={fitting[i] || key === part}
+              summary={open[i] ? `${names.length} 份` : `${names.length} 份：${[...new Set(names)].join("、")}`}
+              open={open[i]}
             >
               <ul>{rows}</ul>
             </Fold>

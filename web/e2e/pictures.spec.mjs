@@ -44,7 +44,7 @@ function picture(name, login, path, words, prepare) {
 }
 
 async function copyTemplate() {
-  const { kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "major" });
+  const { kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" });
   return `/definitions/${kind}`;
 }
 
@@ -54,7 +54,12 @@ picture("task", "lxh.zhao", "/desk", "不同意", async (page) => {
   await page.locator(".answer").first().click();
 });
 picture("case", street, purchase, "现在等");
-picture("flow", street, purchase, "签订合同", (page) => page.getByRole("tab", { name: /经过/ }).click());
+picture("flow", street, purchase, "签订合同", async (page) => {
+  const tab = page.getByRole("tab", { name: "流程和经过" });
+  await tab.click();
+  await page.getByText("绩效评价").first().waitFor();
+  await tab.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 72));
+});
 picture("correct", "tjj.sun", admission, "更正以后", async (page) => {
   await button(page, /^更正$/).click();
   await page.locator("button.correct-line", { hasText: "联系人" }).first().click();
@@ -66,5 +71,5 @@ picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
 picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
 picture("purchase", street, "/cases/XW-CG-2026-002", "现在等");
 picture("setup", "admin.shui", "/admin/setup", "空缺的岗位");
-picture("define", "admin.shui", copyTemplate, "预演", (page) => page.getByRole("tab", { name: "办理步骤" }).click());
+picture("define", "admin.shui", copyTemplate, "检查通过", (page) => page.getByRole("tab", { name: "办理步骤" }).click());
 picture("ops", "ops.bai", "/ops", "无人可办");

@@ -50,6 +50,7 @@ type Objections struct {
 	Until      time.Time // the end of its display
 	Raised     int
 	Unanswered []int
+	Undecided  bool // a correction has repeated the display before the stage that investigates them was answered
 }
 
 // ObjectionsClosed returns the refusal for an objection after the display has ended. It says what to do instead.

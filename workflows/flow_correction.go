@@ -34,6 +34,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 		c.OnAbort(c.flow.Cleanup(*c.entered))
 	}
 	if made.Rework != nil {
+		c.keepObjectionsUndecided(made.Rework.Notices)
 		c.rewindFrames(root, c.flow.NewRedo(made))
 	}
 	isCorrected := func(name string) bool { return slices.Contains(made.Fields, name) }

@@ -10,7 +10,7 @@ import (
 // Objections to a notice on display. Only definitions of format 2 take them, so no earlier history meets this code.
 
 // displayForObjections displays a notice and takes objections until its period ends. It returns Opposed if an objection is still
-// unanswered then, and otherwise Unopposed.
+// unanswered then, or a correction has interrupted their investigation, and otherwise Unopposed.
 func (c flowCase) displayForObjections(name string, notice procedure.Posted, n flow.Notice) procedure.Answer {
 	span := c.registerSpan(*n.For)
 	notice.Until = c.lastDay(notice.Title, span)
@@ -23,10 +23,23 @@ func (c flowCase) displayForObjections(name string, notice procedure.Posted, n f
 	c.Show(notice, span, n.Basis)
 	c.awaitDisplay(c.Start("display:"+name, notice.Title, span, n.Basis), c.isLaneCancelled)
 	c.objections.Notice = ""
-	if len(c.objections.Unanswered) > 0 {
+	if len(c.objections.Unanswered) > 0 || c.objections.Undecided {
+		c.objections.Undecided = false
 		return flow.Opposed
 	}
 	return flow.Unopposed
+}
+
+// keepObjectionsUndecided notes if the objections to one of the displays that a correction repeats are being investigated. That stage
+// then follows the new display too, even if every objection has its reply.
+func (c flowCase) keepObjectionsUndecided(displays []string) {
+	for _, name := range displays {
+		stage := c.flow.Line(name).Show.Objections
+		isInvestigating := func(f *frame) bool { return f.round != nil && f.round.stage.Name == stage }
+		if slices.ContainsFunc(c.frames.active, isInvestigating) {
+			c.objections.Undecided = true
+		}
+	}
 }
 
 func (c Case) recordNoticeObjection(cmd procedure.Command) {

@@ -215,3 +215,27 @@ order:
 		}
 	})
 }
+
+func TestACorrectedDisplayKeepsTheInvestigationOfAnUpheldObjection(t *testing.T) {
+	story(t, func(w *World) {
+		office := officeOfFirstStreet(w)
+		head := only(w, office.Unit, procedure.StreetHead)
+		c := mustFile(office, publishFile(t, w, expandStages(pathsHead+`order:
+  - {name: check, ask: {title: 初审, who: {role: street.counsel, at: initiator}, USUAL]}}
+  - {name: shown, show: {title: 公示, text: "{matter}", for: {n: 7, unit: day}, basis: {text: 本区设定, tag: D}, objections: investigate}}
+  - {name: investigate, ask: {title: 核查异议, who: {role: street.head, at: initiator}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)).Kind, Object{"matter": "修屋顶"})
+		agreeAt(c, "check")
+		path := "/cases/" + c.Number + "/objections"
+		office.Post(path, Object{"notice": c.Notices[0].ID, "text": "不属实", "who": "赵邻居"}).Must()
+		w.Advance(w.Now().AddDate(0, 0, 18))
+		head.Post(path+"/replies", Object{"nos": []int{1}, "upheld": true, "answer": "异议属实"}).Must()
+
+		correct(c, office, Object{"matter": "修院墙"}).Must()
+		confirmCorrection(c)
+		require.Empty(t, openStageNames(c), "it is displayed again")
+		w.Advance(w.Now().AddDate(0, 0, 18))
+		require.Equal(t, []string{"investigate"}, openStageNames(c))
+	})
+}

@@ -180,6 +180,8 @@ var (
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
 	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was asked by mistake.
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
+	// droppedTask matches the row of a task that the case has closed without an answer.
+	droppedTask = regexp.MustCompile(`｜系统｜?$`)
 	// roundOfStage and daysAndTimes match what changes when a case goes back.
 	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
 	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
@@ -254,7 +256,9 @@ func (c comparison) compareContents(want, got caseEnding) {
 		}
 		missing := c.findUncorrected(c.findMissing(lines, got.documents[kind]), correctionsOf(got, ""))
 		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
-			missing = slices.DeleteFunc(slices.DeleteFunc(missing, daysAndTimes.MatchString), tallyOfStage.MatchString)
+			for _, row := range []*regexp.Regexp{daysAndTimes, tallyOfStage, droppedTask} {
+				missing = slices.DeleteFunc(missing, row.MatchString)
+			}
 		}
 		if got.ResultNote != "" { // the result stands, and says that it may quote a wrong value
 			missing = slices.DeleteFunc(missing, func(line string) bool { return c.quotes(line, want.Result) })

@@ -69,6 +69,9 @@ func (s *slipRun) play() {
 func (s *slipRun) enterSlip() bool {
 	field := s.value.path[0]
 	tried := []any{s.value.value}
+	if !isSameValue(s.value.former, nil) { // leaving it would be a slip of an earlier entry
+		tried = append(tried, s.value.former)
+	}
 	for attempt := range maxAttempts {
 		wrong := s.spoil(s.value, s.clientOf(s.entry).Attach)
 		if others := listNeighbours(s.entry.form, s.value.value); attempt >= maxAttempts/2 && len(others) > 0 {

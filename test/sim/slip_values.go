@@ -45,6 +45,7 @@ type typedValue struct {
 	path   []string // names of members, and numbers of rows
 	schema valueSchema
 	value  any
+	former any // of a leaf: what the form had before
 }
 
 // field returns the path without its rows: votes.name.
@@ -65,7 +66,7 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 		return nil
 	}
 	inner := func(step string, schema valueSchema, value, before any) {
-		values = append(values, listWritten(typedValue{append(slices.Clip(v.path), step), schema, value}, before)...)
+		values = append(values, listWritten(typedValue{path: append(slices.Clip(v.path), step), schema: schema, value: value}, before)...)
 	}
 	switch now := v.value.(type) {
 	case nil:
@@ -89,6 +90,7 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 			inner(strconv.Itoa(i), v.schema.item(), row, earlier)
 		}
 	default:
+		v.former = before
 		values = append(values, v)
 	}
 	return values

@@ -123,6 +123,20 @@ func (s *Service) markSuperseded(ctx context.Context, number string, notices []b
 	return err
 }
 
+// markNotices marks the same notices for the console and for print, in their title and before their text.
+func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
+	superseded := state.SupersededNotices()
+	for i, n := range notices {
+		if slices.Contains(superseded, n.ID) {
+			const note = "本公告的结果已经不再有效，以此后的公告为准。"
+			notices[i].Title, notices[i].Text = n.Title+"（已失效）", blocks.Text(note, n.Text).String()
+			notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
+		}
+	}
+	return err
+}
+
 // readPollingRows returns the polling hours and places from the form. After a correction, the notice that announced them is outdated.
 func (s *Service) readPollingRows(ctx context.Context, kase record.Case) ([]blocks.Row, error) {
 	form, err := s.Reader.CaseForm(ctx, kase.Number)

@@ -40,6 +40,7 @@ type CountInput struct {
 	Count       rules.CountSheet `json:"count"`
 	Women       []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
 	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
+	Reopens     bool             `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
 	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right. It is published with the result"`
 	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted and marked for the witness"`
 }
@@ -236,6 +237,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 		return nil, err
 	}
 	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
+		Reopens:     in.Body.Reopens,
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {

@@ -118,6 +118,8 @@ type Entry struct {
 	Women []string `json:"women,omitempty"`
 	// Third lets the entry take the place of one of two that differ, for when their authors cannot correct them.
 	Third bool `json:"third,omitempty"`
+	// Reopens lets the entry replace an agreed sheet that its author has entered. A second person must then enter it again.
+	Reopens bool `json:"reopens,omitempty"`
 	// Explanation says why an implausible sheet is right.
 	Explanation string `json:"explanation,omitempty"`
 	// Ask makes the store refuse an implausible sheet that has no explanation. It is not stored.
@@ -140,13 +142,16 @@ func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet, and a third person
-// unless e.Third is set. A third person's entry replaces the entry that differs from it, or the older entry if both differ.
+// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet unless e.Reopens
+// is set, and a third person unless e.Third is. A third person's entry replaces the one that differs from it, or the older if both do.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	s.Kept = false
 	switch {
+	case s.Agreed() && e.Reopens && (s.First.By == e.By || s.Second.By == e.By):
+		s.First, s.Second = &e, nil
 	case s.Agreed():
-		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由两人核对一致，不能更改。有疑问的，由监票人要求重新清点；结果已经公布的，请点「更正计票单」。", s.Station)
+		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由%s和%s核对一致。两人都录错了的，请其中一人点「更正」。",
+			s.Station, s.First.Name, s.Second.Name)
 	case s.First == nil || s.First.By == e.By:
 		s.First = &e
 	case s.Second == nil || s.Second.By == e.By:

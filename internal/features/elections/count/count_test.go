@@ -69,6 +69,12 @@ func TestASheetIsReadByTwoPeople(t *testing.T) {
 	require.True(t, s.Agreed())
 	_, err = s.Enter(Entry{By: "b", Count: wrong})
 	require.Equal(t, CodeSettled, code(t, err))
+	_, err = s.Enter(Entry{By: "c", Count: wrong, Reopens: true})
+	require.Equal(t, CodeSettled, code(t, err), "only who has entered it reopens it")
+	s, err = s.Enter(Entry{By: "b", Count: wrong, Reopens: true})
+	require.NoError(t, err)
+	require.Equal(t, "b", s.First.By)
+	require.Nil(t, s.Second)
 }
 
 // A mobile box with more ballots than voters does not count; the others do.

@@ -41,14 +41,14 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
             <div className="row">
               <strong>{s.station}</strong>
               <Standing of={s} />
-              {may && !s.agreed && !s.no_sheet && <Enter of={s} onClick={() => setStation(s.station)} />}
+              {may && isEnterable(s) && <Enter of={s} onClick={() => setStation(s.station)} />}
             </div>
             {s.note && <p className="muted">{s.note}</p>}
             {!s.no_sheet && s.differences && s.differences.length > 0 && <Differences of={s} />}
           </li>
         ))}
       </ul>
-      {may && open && !open.agreed && !open.no_sheet && (
+      {may && open && isEnterable(open) && (
         <SheetForm
           key={open.station}
           number={number}
@@ -60,6 +60,9 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
     </>
   );
 }
+
+/** Whether the user can enter a sheet. One that two people agree on is reopened only by one of them. */
+const isEnterable = (s: CountSheetView) => !s.no_sheet && (!s.agreed || s.mine !== undefined);
 
 function Standing({ of: s }: { of: CountSheetView }) {
   const names = s.entered.map((e) => e.name).join("、");

@@ -103,6 +103,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
     const body = {
       ...inputOf(sheet.station, ballot.contests, draft),
       third: sheet.entered.length === 2 && !sheet.mine,
+      reopens: sheet.agreed,
     };
     try {
       await count.mutateAsync({ body, header: header(body) });

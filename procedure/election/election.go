@@ -148,8 +148,9 @@ var (
 		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
 	Review = procedure.Stage{Name: electing.ReviewStage, Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
-		RecusalRule: communityRecuses,
-		Basis:       procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
+		AwaitsCorrection: true,
+		RecusalRule:      communityRecuses,
+		Basis:            procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
 			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"},

@@ -88,7 +88,8 @@ var (
 			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
 		}}
 	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果", Seat: secretary, EscalateTo: street,
-		Basis: newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
+		AwaitsCorrection: true,
+		Basis:            newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}

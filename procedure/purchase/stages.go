@@ -8,7 +8,8 @@ import (
 // The stages from the notice of the purchase to the contract. Those whose names are keys of the plan end that step of it.
 var (
 	Invitation = procedure.Stage{Name: Start, Title: "采购公告", Segment: "采购", Does: "发布采购公告，提供采购文件", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: datedByPlan,
+		AwaitsCorrection: true,
+		Basis:            newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{Corrects: true,
 			Asks: append([]string{"open", "open_at", "place", "sole", "sole_experts", "finance"}, noticeScoringFields...), Anew: true,
 			Writes: []string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}},
@@ -60,7 +61,8 @@ var (
 	Losers = procedure.Stage{Name: "bond_losers", Title: "退还保证金", Segment: "签约", Does: "退还未成交供应商的保证金", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
+		AwaitsCorrection: true,
+		Basis:            newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
 		Reviews: []string{},
 		Editing: procedure.Editing{Corrects: true, Asks: contractFields, Anew: true, Writes: serviceDays},
 		Options: []procedure.Option{

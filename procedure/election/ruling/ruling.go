@@ -87,9 +87,10 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 
 // Repeat sets the day on which a void election is held again.
 var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "重新选举", Does: "登记居民代表会议定下的日期，发起重新选举", Seat: street, EscalateTo: district,
-	NoEarlierDay: true,
-	Basis:        procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
-	Within:       &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
+	AwaitsCorrection: true,
+	NoEarlierDay:     true,
+	Basis:            procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
+	Within:           &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
 	Editing:     procedure.Editing{Corrects: true, Asks: []string{"day"}, Irrevocable: true},
 	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{

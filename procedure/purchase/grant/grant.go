@@ -71,7 +71,8 @@ var (
 			stopOption(procedure.Abandon, "不再开展", "不再开展"),
 		}}
 	Notice = procedure.Stage{Name: "notice", Title: "征集公告", Segment: "征集", Does: "发布征集公告，提供申报书格式", Seat: office, EscalateTo: head,
-		Basis: PlatformBasis("方案审定后 5 个工作日内发布"), Within: purchase.Workdays("call_notice"), RemindDays: 1,
+		AwaitsCorrection: true,
+		Basis:            PlatformBasis("方案审定后 5 个工作日内发布"), Within: purchase.Workdays("call_notice"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"last"}, Anew: true, Writes: termFields},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，开始征集", Said: "已发布", Effect: procedure.Forward, Attachment: true, Then: []string{"screening"}}}}
 	Change = procedure.Stage{Name: "change", Title: "更正征集公告", Segment: "征集", Does: "接收申报书；公告须更正的，公布更正公告", Next: "公布更正公告", Seat: office,
@@ -133,7 +134,8 @@ var (
 			{Answer: purchase.Hold, Label: "异议成立，重新拟定名单", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"review"}},
 		}}
 	Result = procedure.Stage{Name: "result", Title: "公布资助名单", Segment: "公示", Does: "公布资助名单，通知社会组织签订协议", Seat: office, EscalateTo: head,
-		Basis: PlatformBasis("异议处理完后 3 个工作日内"), Within: purchase.Workdays("result"), RemindDays: 1,
+		AwaitsCorrection: true,
+		Basis:            PlatformBasis("异议处理完后 3 个工作日内"), Within: purchase.Workdays("result"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布名单，开始签订协议", Said: "已公布", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: "opening", Title: "补立项", Segment: "实施", Does: "处理没有自动立项的项目", Seat: office, EscalateTo: head,
 		Basis: PlatformBasis("原因消除以后再次立项"), Undated: "原因不同，没有统一的期限",

@@ -35,7 +35,9 @@ func (w *World) readEnding(states caseStates) ending {
 		page := w.readPage(number)
 		replaced := listReplacedResults(page.Notices)
 		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool { return slices.Contains(replaced, n.ID) })
-		e.cases[number] = caseEnding{states[number], notices, w.readDocuments(states[number], replaced)}
+		c := caseEnding{caseState: states[number], notices: notices}
+		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, listRepublished(c)))
+		e.cases[number] = c
 		if page.Contract != nil && page.Contract.ID != "" {
 			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
 		}
@@ -299,16 +301,22 @@ func correctionsOf(e caseEnding, id string) []cases.NoticeView {
 
 func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
 
-// withoutReplaced returns the notices of a case, without those that a line of its definition has published again.
-func withoutReplaced(e caseEnding) (inForce []cases.NoticeView) {
+// listRepublished returns the ids of the notices that a line of the case's definition has published again.
+func listRepublished(e caseEnding) (ids []string) {
 	isBuiltIn := slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == e.Kind })
 	for i, n := range e.notices {
 		isRepeat := func(o cases.NoticeView) bool { return o.What == n.What && o.Title == n.Title }
-		if isBuiltIn || !slices.ContainsFunc(e.notices[i+1:], isRepeat) {
-			inForce = append(inForce, n)
+		if !isBuiltIn && slices.ContainsFunc(e.notices[i+1:], isRepeat) {
+			ids = append(ids, n.ID)
 		}
 	}
-	return inForce
+	return ids
+}
+
+// withoutReplaced returns the notices of a case that have not been published again.
+func withoutReplaced(e caseEnding) []cases.NoticeView {
+	republished := listRepublished(e)
+	return slices.DeleteFunc(slices.Clone(e.notices), func(n cases.NoticeView) bool { return slices.Contains(republished, n.ID) })
 }
 
 // compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.

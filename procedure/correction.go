@@ -67,12 +67,14 @@ type CorrectedFields struct {
 	Opinions []CorrectedOpinion `json:"opinions,omitempty"`
 }
 
-// CorrectedOpinion names an answer whose opinion is corrected. It is the payload of OpinionCorrected, whose Note is the right text.
+// CorrectedOpinion names an answer whose opinion or files are corrected. It is the payload of OpinionCorrected, whose Note is the right text.
 type CorrectedOpinion struct {
 	Task   string `json:"task"`
 	Stage  string `json:"stage"`
 	Title  string `json:"title"`  // of the task
 	Answer int64  `json:"answer"` // the TaskAnswered event
+	// WrongFiles are the answer's attachments that were uploaded by mistake. The right ones are attached to the correction.
+	WrongFiles []string `json:"wrong_files,omitempty"`
 }
 
 // AsCorrectedOpinion returns the payload of an OpinionCorrected event, and whether e is one.
@@ -292,6 +294,9 @@ func describeCorrection(e Event, p Corrected) string {
 }
 
 func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
+	if len(p.WrongFiles) > 0 {
+		return fmt.Sprintf("「%s」有 %d 份附件传错了，以更正时上传的为准，办理结果不变。", p.Title, len(p.WrongFiles))
+	}
 	return "「" + p.Title + "」的意见更正如下，办理结果不变。"
 }
 

@@ -46,7 +46,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		return a, err
 	}
 	if impact.evidence != "" && len(in.Files) == 0 {
-		missing := procedure.FieldError{Path: "files", Code: "attachment.required", Message: "这样更正会改变结果，请附上" + impact.evidence + "。"}
+		missing := procedure.FieldError{Path: "files", Code: "attachment.required", Message: "这样更正须附上" + impact.evidence + "。"}
 		return a, &procedure.Error{Kind: procedure.Invalid, Code: missing.Code, Message: missing.Message, Fields: []procedure.FieldError{missing}}
 	}
 	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
@@ -184,9 +184,10 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 		return impact{}, err
 	}
 	var opinions []RightOpinion
-	for _, e := range past.answersWithOpinions() { // an answer that has been taken back since needs no correction
-		if text, has := proposed.Opinions[e.Seq]; has {
-			opinions = append(opinions, RightOpinion{Task: e.task.ID, Text: text})
+	answers := past.answersWithOpinions()
+	for _, o := range correctedFieldsOf(proposal).Opinions {
+		if slices.ContainsFunc(answers, func(e entry) bool { return e.Seq == o.Answer }) { // it may have been taken back since
+			opinions = append(opinions, RightOpinion{Task: o.Task, Text: proposed.Opinions[o.Answer], WrongFiles: o.WrongFiles})
 		}
 	}
 	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.

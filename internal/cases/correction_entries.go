@@ -105,9 +105,10 @@ func (m Loaded) findTask(id string) record.Task {
 
 // slip is a wrong value or opinion, with the entry that brought it.
 type slip struct {
-	field   string // empty for an opinion
-	entry   entry
-	opinion string // the right one
+	field      string // empty for an opinion
+	entry      entry
+	opinion    string // the right one
+	wrongFiles []string
 }
 
 func (s slip) isOpinion() bool { return s.field == "" }

@@ -1,6 +1,8 @@
 package cases
 
 import (
+	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -8,46 +10,69 @@ import (
 	"gongzhi/procedure"
 )
 
-// The opinion written with an answer is corrected like a field that this answer has entered. The answer itself stands.
+// The opinion and the files of an answer are corrected like a field that this answer has entered. The answer itself stands.
 
 // CorrectableOpinion is an opinion that the session's post has written, and may correct.
 type CorrectableOpinion struct {
-	Task  string `json:"task"`
-	Step  string `json:"step" doc:"the title of its stage"`
-	Title string `json:"title"`
-	Text  string `json:"text" doc:"in force"`
+	Task  string              `json:"task"`
+	Step  string              `json:"step" doc:"the title of its stage"`
+	Title string              `json:"title"`
+	Text  string              `json:"text" doc:"in force"`
+	Files []record.Attachment `json:"files,omitempty" doc:"attached to the answer, and not marked as wrong"`
 }
 
 // RightOpinion is the text that the opinion of a task's answer should have had.
 type RightOpinion struct {
-	Task string `json:"task" maxLength:"100"`
-	Text string `json:"text" maxLength:"20000" text:"lines"`
+	Task       string   `json:"task" maxLength:"100"`
+	Text       string   `json:"text" maxLength:"20000" text:"lines"`
+	WrongFiles []string `json:"wrong_files,omitempty" maxItems:"50" doc:"its attachments that were uploaded by mistake; the right ones go into files"`
 }
 
-// answersWithOpinions returns the standing answers with which staff have written an opinion, oldest first.
+// answersWithOpinions returns the standing answers with which staff have written an opinion or sent files, oldest first.
 func (p casePast) answersWithOpinions() (answers []entry) {
 	for _, answer := range p.progress.Answers {
 		answers = slices.DeleteFunc(answers, func(e entry) bool { return e.task.ID == answer.Task })
 		t := p.findTask(answer.Task)
-		if t.State == record.TaskDone && answer.Note != "" && isStaff(answer.Actor) {
-			answers = append(answers, entry{answer.Event, t})
+		e := entry{answer.Event, t}
+		e.Files = p.filesOutsideForm(answer.Event)
+		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0) && isStaff(e.Actor) {
+			answers = append(answers, e)
 		}
 	}
 	return answers
 }
 
-// opinionTitle returns what the opinion of the answer e is called.
-func (e entry) opinionTitle() string { return e.title() + "的意见" }
+// filesOutsideForm returns the attachments of an answer that are not in a field of its form.
+func (p casePast) filesOutsideForm(answer procedure.Event) []string {
+	inForm := record.AppendAttachmentIDs(nil, p.proc.Attachments(procedure.FormBefore(p.stored, answer.Seq+1)))
+	return slices.DeleteFunc(slices.Clone(answer.Files), func(id string) bool { return slices.Contains(inForm, id) })
+}
 
-// correctableOpinions returns the opinions that the user may correct; never nil.
-func (p casePast) correctableOpinions() []CorrectableOpinion {
+// opinionTitle returns what the opinion and the files of the answer e are called.
+func (e entry) opinionTitle() string {
+	switch {
+	case len(e.Files) == 0:
+		return e.title() + "的意见"
+	case e.Note == "":
+		return e.title() + "的附件"
+	}
+	return e.title() + "的意见和附件"
+}
+
+// listCorrectableOpinions returns the opinions that the user may correct; never nil.
+func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]CorrectableOpinion, error) {
 	opinions := []CorrectableOpinion{}
 	for _, e := range p.answersWithOpinions() {
-		if _, no := p.correctorOf(e, e.opinionTitle()); no == nil {
-			opinions = append(opinions, CorrectableOpinion{Task: e.task.ID, Step: e.title(), Title: e.opinionTitle(), Text: e.Note})
+		if _, no := p.correctorOf(e, e.opinionTitle()); no != nil {
+			continue
 		}
+		files, err := s.filterEventAttachments(ctx, p.Loaded, []procedure.Event{e.Event}, p.hidden)
+		if err != nil {
+			return nil, err
+		}
+		opinions = append(opinions, CorrectableOpinion{Task: e.task.ID, Step: e.title(), Title: e.opinionTitle(), Text: e.Note, Files: files})
 	}
-	return opinions
+	return opinions, nil
 }
 
 // findOpinionSlips returns a slip for each of the right opinions that differs from the one in force.
@@ -58,13 +83,15 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		text := strings.TrimSpace(opinion.Text)
 		switch {
 		case i < 0:
-			return nil, procedure.Conflictf("correction.not_entered", "只能更正本件里已经办完、写过意见的待办的意见。")
-		case text == "":
+			return nil, procedure.Conflictf("correction.not_entered", "只能更正本件里已经办完、写过意见或者传过附件的待办。")
+		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool { return !slices.Contains(answers[i].Files, id) }):
+			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。", answers[i].title())
+		case text == "" && answers[i].Note != "":
 			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。", answers[i].opinionTitle())
 		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
 			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answers[i].opinionTitle())
-		case text != answers[i].Note:
-			slips = append(slips, slip{entry: answers[i], opinion: text})
+		case text != answers[i].Note || len(opinion.WrongFiles) > 0:
+			slips = append(slips, slip{entry: answers[i], opinion: text, wrongFiles: record.AppendOnce(nil, opinion.WrongFiles...)})
 		}
 	}
 	return slips, nil
@@ -76,8 +103,14 @@ func (a *assessment) noteOpinions() {
 	for _, s := range a.slips {
 		if s.isOpinion() {
 			t := s.entry.task
-			a.Opinions = append(a.Opinions, procedure.CorrectedOpinion{Task: t.ID, Stage: t.Stage, Title: t.Title, Answer: s.entry.Seq})
+			a.Opinions = append(a.Opinions, procedure.CorrectedOpinion{
+				Task: t.ID, Stage: t.Stage, Title: t.Title, Answer: s.entry.Seq, WrongFiles: s.wrongFiles,
+			})
 			a.opinions[s.entry.Seq] = s.opinion
+			option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
+			if option.Attachment && len(s.wrongFiles) > 0 && len(s.wrongFiles) == len(s.entry.Files) {
+				a.evidence = "「" + t.Title + "」的正确文件"
+			}
 		}
 	}
 	a.opinionChanges = describeOpinions(a.stored, a.Opinions, a.opinions)
@@ -102,7 +135,27 @@ func describeOpinions(stored []procedure.Event, opinions []procedure.CorrectedOp
 		return nil
 	}
 	events := procedure.Restate(stored)
-	return procedure.Map(opinions, func(o procedure.CorrectedOpinion) procedure.ChangedValue {
-		return procedure.ChangedValue{Field: o.Task, Title: o.Title + "的意见", Was: events[o.Answer-1].Note, Now: right[o.Answer]}
-	})
+	var changes []procedure.ChangedValue
+	for _, o := range opinions {
+		if was := events[o.Answer-1].Note; was != right[o.Answer] {
+			changes = append(changes, procedure.ChangedValue{Field: o.Task, Title: o.Title + "的意见", Was: was, Now: right[o.Answer]})
+		}
+		if len(o.WrongFiles) > 0 {
+			was := fmt.Sprintf("%d 份传错的文件", len(o.WrongFiles))
+			changes = append(changes, procedure.ChangedValue{Field: o.Task, Title: o.Title + "的附件", Was: was, Now: "以更正时上传的为准"})
+		}
+	}
+	return changes
+}
+
+// markWrongFiles marks, in place, the names of the files that one of the events has declared wrong.
+func markWrongFiles(files []record.Attachment, events []procedure.Event) {
+	for _, e := range events {
+		opinion, _ := e.AsCorrectedOpinion()
+		for i, f := range files {
+			if slices.Contains(opinion.WrongFiles, f.ID) {
+				files[i].Name = "（传错了）" + f.Name
+			}
+		}
+	}
 }

@@ -45,6 +45,7 @@ func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, 
 	a.by, a.wanted, a.impact.form, a.amended = by, past.form, past.form, procedure.Amended{Title: past.Case.Title}
 	a.Ballot, a.Titles, a.Fields = ballot, []string{fmt.Sprintf("第 %d 次投票的计票单", ballot)}, []string{}
 	a.Base, a.Since, a.Rework = past.Case.Seq, past.Case.Seq, &procedure.Rework{}
+	a.steps = []string{"两人重新录入计票单，监票人确认以后重新公布结果"}
 	confirmer.Holder, err = a.findAvailable(ctx, confirmer.Holder)
 	a.Confirmers = []procedure.Confirmer{confirmer}
 	return a.impact, err

@@ -16,11 +16,12 @@ import (
 
 // CorrectionsView is what can be corrected in a case, and what has been.
 type CorrectionsView struct {
-	Fields   []CorrectableField   `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
-	Opinions []CorrectableOpinion `json:"opinions" doc:"those that the session may correct, oldest first"`
-	WhyNot   string               `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
-	Pending  *CorrectionRecord    `json:"pending,omitempty"`
-	Made     []CorrectionRecord   `json:"made" doc:"oldest first"`
+	Fields    []CorrectableField   `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
+	Opinions  []CorrectableOpinion `json:"opinions" doc:"those that the session may correct, oldest first"`
+	HasSheets bool                 `json:"has_sheets,omitempty" doc:"the case has paper ballots, whose count sheets are corrected by their ballot"`
+	WhyNot    string               `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
+	Pending   *CorrectionRecord    `json:"pending,omitempty"`
+	Made      []CorrectionRecord   `json:"made" doc:"oldest first"`
 }
 
 // CorrectableField says who has entered a field, and whether the session may correct it.
@@ -77,7 +78,10 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if err != nil {
 		return nil, err
 	}
-	view := CorrectionsView{Fields: past.correctableFields(), Opinions: past.correctableOpinions(), Made: []CorrectionRecord{}}
+	view := CorrectionsView{Fields: past.correctableFields(), HasSheets: s.extension(m.proc).Recounts != nil, Made: []CorrectionRecord{}}
+	if view.Opinions, err = s.listCorrectableOpinions(ctx, past); err != nil {
+		return nil, err
+	}
 	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
 	}

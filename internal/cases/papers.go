@@ -93,6 +93,7 @@ func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events [
 	}
 	files, err := s.loadAttachments(ctx, ids)
 	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
+	markWrongFiles(files, events)
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
 		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(pickAttachments(files, id)) == 0 })
 	}

@@ -218,17 +218,19 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
 	var corrected procedure.CorrectedFields
 	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
+	asksForHidden := func(name string) bool {
+		stage, _ := m.proc.Stage(name)
+		return slices.ContainsFunc(stage.Asks, isHidden)
+	}
 	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
-		if json.Unmarshal(e.Data, &corrected) == nil && slices.ContainsFunc(corrected.Fields, isHidden) {
+		_ = json.Unmarshal(e.Data, &corrected) // the store refuses an unreadable payload
+		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
+		if slices.ContainsFunc(corrected.Fields, isHidden) || slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
 			return e.Files
 		}
 	}
 	var p procedure.Answered
-	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {
-		return nil
-	}
-	stage, _ := m.proc.Stage(p.Stage)
-	if !slices.ContainsFunc(stage.Asks, isHidden) {
+	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || !asksForHidden(p.Stage) {
 		return nil
 	}
 	return e.Files

@@ -23,6 +23,7 @@ func corrections() procedure.CorrectionRules {
 		Consequences: []procedure.Consequence{{ // the meeting decides only after every community has been heard
 			Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(CommunityHearing.Name)},
 			Rework:  &procedure.Rework{Stages: []string{Decision.Name, Publication.Name}},
+			Steps:   "新增的社区和街道补办「" + CommunityHearing.Title + "」，去掉的不再办理",
 		}},
 		Finals: []procedure.Final{
 			{

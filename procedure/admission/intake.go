@@ -72,6 +72,10 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	if err != nil {
 		return c, err
 	}
+	list.Items = slices.DeleteFunc(slices.Clone(list.Items), func(item procedure.ListItem) bool {
+		_, isOwn := procedure.PastOf(ctx, item.Case) // a correction checks the case as it was before it was listed
+		return isOwn
+	})
 	c.Items, c.NoList = list.ItemsOn(c.Today), !list.Brought
 	if c.Uncovered, err = list.UnboundCommunities(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
 		return c, err

@@ -121,3 +121,32 @@ func TestACorrectionThatNobodyConfirmsOvertakesAPendingOne(t *testing.T) {
 		require.Equal(t, "孙老师", c.Form()["contact"], "the confirmation does not undo it")
 	})
 }
+
+func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
+	admissionStory(t, func(w *World, c *Case) {
+		admitUntil(c, "funding")
+		correct(c, applicantOf(c), Object{"fen": 96_000}).Must()
+		require.True(t, sendAnswer(c, "funding", procedure.Paid, reply{attach: true}).Says("correction.holds"), "the payment waits")
+		confirmCorrection(c)
+		sendAnswer(c, "funding", procedure.Paid, reply{attach: true}).Must()
+
+		by, path := answererOf(c, "funding"), "/cases/"+c.Number+"/corrections"
+		readVoucher := func() cases.CorrectableOpinion {
+			var view cases.CorrectionsView
+			by.Get(path).Into(&view)
+			return view.Opinions[len(view.Opinions)-1]
+		}
+		voucher := readVoucher()
+		require.Equal(t, "拨付经费的附件", voucher.Title)
+		wrong := cases.RightOpinion{Task: voucher.Task, WrongFiles: []string{voucher.Files[0].ID}}
+		body := Object{"opinions": []cases.RightOpinion{wrong}, "reason": "传错了。"}
+		require.True(t, by.Post(path, body).Says("attachment.required"))
+		body["files"] = []string{by.Attach()}
+		by.Post(path, body).Must()
+		w.Observe()
+		confirmCorrection(c)
+
+		requireWords(t, string(by.Get("/cases/"+c.Number+"/events").Must().Body), "（传错了）"+voucher.Files[0].Name, body["files"].([]string)[0])
+		require.False(t, by.Post(path, body).OK(), "it has been corrected")
+	})
+}

@@ -34,6 +34,7 @@ export function DayInput({ id, label, value, min, disabled = false, onChange }: 
       format={[...dayFormats.slice(1), "YYYY.M.D"]}
       placeholder="年-月-日"
       showNow={false}
+      previewValue={false}
       onChange={(d) => onChange?.(d ? d.format("YYYY-MM-DD") : "")}
     />
   );

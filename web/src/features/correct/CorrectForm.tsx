@@ -2,6 +2,7 @@ import { PlusOutlined } from "@ant-design/icons";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Input } from "antd";
 import { useMemo, useRef, useState } from "react";
+import { Link } from "react-router";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { Attachment, CaseDetail, FormData } from "../../api/types";
 import { useCorrect } from "../../api/useCorrect";
@@ -11,7 +12,7 @@ import { stillRefused } from "../../lib/findings";
 import { withDefaults } from "../../lib/form";
 import { useDebounced } from "../../lib/useDebounced";
 import { useUploadingPapers } from "../launch/uploading";
-import { type CorrectionsView, previewQuery } from "./api";
+import { type CorrectionsView, previewQuery, type RightOpinion } from "./api";
 import { Consequences } from "./Consequences";
 import { changedOpinions, changedValues, hasConsequences, submitLabel } from "./draft";
 import { FieldEditor } from "./FieldEditor";
@@ -43,7 +44,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
   const [chosen, setChosen] = useState(wanted?.allowed && !view.why_not ? [first] : []);
   const [adding, setAdding] = useState(false);
   const [typed, setTyped] = useState<FormData>({});
-  const [reworded, setReworded] = useState<Record<string, string>>({}); // the chosen opinions, by task
+  const [reworded, setReworded] = useState<Record<string, RightOpinion>>({}); // the chosen opinions, by task
   const [reason, setReason] = useState(usualReason);
   const [files, setFiles] = useState<Attachment[]>([]);
   const [attaching, setAttaching] = useState(false);
@@ -105,14 +106,14 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
     setTyped(next);
     forgetAttempt();
   };
-  const reword = (next: Record<string, string>) => {
+  const reword = (next: Record<string, RightOpinion>) => {
     setReworded(next);
     forgetAttempt();
   };
   const choose = (field: string) => {
     const opinion = view.opinions.find((o) => o.task === field);
     if (opinion) {
-      reword({ ...reworded, [field]: opinion.text });
+      reword({ ...reworded, [field]: { task: field, text: opinion.text } });
     } else {
       setChosen([...chosen, field]);
     }
@@ -145,6 +146,11 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
       <div className="stack">
         <PendingCorrection detail={detail} />
         <h3>哪一项写错了</h3>
+        {view.has_sheets && (
+          <p>
+            票数录错了的，到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>更正计票单。
+          </p>
+        )}
         {picker(wanted && !wanted.allowed ? wanted.title : undefined)}
       </div>
     );
@@ -169,7 +175,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
           <OpinionEditor
             key={opinion.task}
             opinion={opinion}
-            text={reworded[opinion.task] ?? ""}
+            right={reworded[opinion.task] ?? opinion}
             onChange={(right) => reword({ ...reworded, [opinion.task]: right })}
             onRemove={() =>
               reword(Object.fromEntries(Object.entries(reworded).filter(([task]) => task !== opinion.task)))

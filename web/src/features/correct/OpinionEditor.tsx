@@ -1,16 +1,16 @@
-import { Button, Input } from "antd";
-import type { CorrectableOpinion } from "./api";
+import { Button, Checkbox, Input } from "antd";
+import type { CorrectableOpinion, RightOpinion } from "./api";
 
 interface Props {
   opinion: CorrectableOpinion;
   /** With what has been corrected so far. */
-  text: string;
-  onChange: (text: string) => void;
+  right: RightOpinion;
+  onChange: (right: RightOpinion) => void;
   onRemove: () => void;
 }
 
-/** One opinion of a correction: its present text, and a box for the right one. */
-export function OpinionEditor({ opinion, text, onChange, onRemove }: Props) {
+/** One opinion of a correction: its present text, a box for the right one, and its files. */
+export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
   return (
     <section className="correct-field" aria-label={`更正${opinion.title}`}>
       <div className="row correct-head">
@@ -19,6 +19,7 @@ export function OpinionEditor({ opinion, text, onChange, onRemove }: Props) {
           不改这一项
         </Button>
       </div>
+      {opinion.text && (<>
       <div>
         <p className="muted">原来</p>
         <div className="pre correct-old">{opinion.text}</div>
@@ -30,10 +31,21 @@ export function OpinionEditor({ opinion, text, onChange, onRemove }: Props) {
           aria-label={opinion.title}
           autoSize={{ minRows: 2, maxRows: 12 }}
           maxLength={20000}
-          value={text}
-          onChange={(e) => onChange(e.target.value)}
+          value={right.text}
+          onChange={(e) => onChange({ ...right, text: e.target.value })}
         />
-      </div>
+      </div></>)}
+      {opinion.files && (
+        <div>
+          <p className="muted">勾选传错的文件，把正确的传到下面的「附件」里</p>
+          <Checkbox.Group
+            aria-label="传错的文件"
+            options={opinion.files.map((f) => ({ value: f.id, label: f.name }))}
+            value={right.wrong_files}
+            onChange={(ids) => onChange({ ...right, wrong_files: ids })}
+          />
+        </div>
+      )}
     </section>
   );
 }

@@ -52,8 +52,10 @@ it("lists an opinion with the fields, and sends it only if it differs", () => {
   expect(groupChoices(fields, opinions, filing, form, "35 万", String)).toMatchObject([
     { step: "离任审计", choices: [{ field: "T.3", allowed: true }] },
   ]);
-  expect(changedOpinions(opinions, { "T.3": "结余 35 万元。 " })).toEqual([]);
-  expect(changedOpinions(opinions, { "T.3": "结余 53 万元。" })).toEqual([{ task: "T.3", text: "结余 53 万元。" }]);
+  expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "结余 35 万元。 " } })).toEqual([]);
+  const wrongFile = { task: "T.3", text: "结余 35 万元。", wrong_files: ["F1"] };
+  expect(changedOpinions(opinions, { "T.3": wrongFile })).toEqual([wrongFile]);
+  expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "结余 53 万元。" } })).toEqual([{ task: "T.3", text: "结余 53 万元。" }]);
 });
 
 it("puts what can be corrected before final fields, and says each refusal once", () => {

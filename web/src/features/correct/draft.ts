@@ -8,6 +8,10 @@ export interface Choice extends CorrectableField {
   text: string;
 }
 
+function toChoice({ task, step, title, text, files = [] }: CorrectableOpinion): Choice {
+  return { field: task, step, title, text: [text, ...files.map((f) => f.name)].join(" ").trim(), allowed: true };
+}
+
 /** Whether the form asks for a field, given its other values. Unlike in a task, it does not matter which stage asks. */
 const applies = (field: string, form: FormData, { ui }: Filing) => isAsked(field, form, { when: ui.when });
 
@@ -31,7 +35,7 @@ export function groupChoices(
   };
   const choices = linesOf(order, filing.schema, filing.ui, filing.form, unitName)
     .flatMap(({ field, text }) => fields.filter((f) => f.field === field).map((f) => ({ ...f, text })))
-    .concat(opinions.map(({ task, step, title, text }) => ({ field: task, step, title, text, allowed: true })))
+    .concat(opinions.map(toChoice))
     .filter((c) => (c.text || applies(c.field, form, filing)) && isFound(c))
     .sort((a, b) => Number(b.allowed) - Number(a.allowed) || Number(!a.text) - Number(!b.text));
   const isOwn = (group: { choices: Choice[] }) => Number(group.choices.some((c) => c.allowed));
@@ -53,11 +57,12 @@ export function groupRefusals(choices: Choice[]): { why: string; titles: string[
 /** Whether neither the user nor another post may correct a field. */
 export const isFinal = (choice: Choice) => !choice.allowed && !choice.owner;
 
-/** Returns the opinions to send: those of `typed`, by task, that differ from the ones in force. */
-export function changedOpinions(opinions: CorrectableOpinion[], typed: Record<string, string>): RightOpinion[] {
+/** Returns the opinions to send: those of `typed`, by task, that differ from the ones in force or name a wrong file. */
+export function changedOpinions(opinions: CorrectableOpinion[], typed: Record<string, RightOpinion>): RightOpinion[] {
   return opinions.flatMap(({ task, text }) => {
-    const right = typed[task]?.trim() ?? text;
-    return right === text ? [] : [{ task, text: right }];
+    const right = typed[task];
+    const isChanged = right && (right.text.trim() !== text || right.wrong_files?.length);
+    return isChanged ? [{ ...right, text: right.text.trim() }] : [];
   });
 }
 

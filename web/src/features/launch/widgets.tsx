@@ -180,6 +180,7 @@ function DateWidget(props: Props) {
       }}
     >
       <DatePicker
+        previewValue={false}
         {...common(props)}
         value={day}
         defaultPickerValue={day ?? dayjs(earliest ?? today)}

@@ -19,22 +19,25 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
           不改这一项
         </Button>
       </div>
-      {opinion.text && (<>
-      <div>
-        <p className="muted">原来</p>
-        <div className="pre correct-old">{opinion.text}</div>
-      </div>
-      <div>
-        <p className="muted">改为（只改文字，办理结果不变）</p>
-        <Input.TextArea
-          autoFocus
-          aria-label={opinion.title}
-          autoSize={{ minRows: 2, maxRows: 12 }}
-          maxLength={20000}
-          value={right.text}
-          onChange={(e) => onChange({ ...right, text: e.target.value })}
-        />
-      </div></>)}
+      {opinion.text && (
+        <>
+          <div>
+            <p className="muted">原来</p>
+            <div className="pre correct-old">{opinion.text}</div>
+          </div>
+          <div>
+            <p className="muted">改为（只改文字，办理结果不变）</p>
+            <Input.TextArea
+              autoFocus
+              aria-label={opinion.title}
+              autoSize={{ minRows: 2, maxRows: 12 }}
+              maxLength={20000}
+              value={right.text}
+              onChange={(e) => onChange({ ...right, text: e.target.value })}
+            />
+          </div>
+        </>
+      )}
       {opinion.files && (
         <div>
           <p className="muted">勾选传错的文件，把正确的传到下面的「附件」里</p>

@@ -55,7 +55,9 @@ it("lists an opinion with the fields, and sends it only if it differs", () => {
   expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "结余 35 万元。 " } })).toEqual([]);
   const wrongFile = { task: "T.3", text: "结余 35 万元。", wrong_files: ["F1"] };
   expect(changedOpinions(opinions, { "T.3": wrongFile })).toEqual([wrongFile]);
-  expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "结余 53 万元。" } })).toEqual([{ task: "T.3", text: "结余 53 万元。" }]);
+  expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "结余 53 万元。" } })).toEqual([
+    { task: "T.3", text: "结余 53 万元。" },
+  ]);
 });
 
 it("puts what can be corrected before final fields, and says each refusal once", () => {

@@ -86,14 +86,14 @@ func describeFollowing(when string, steps []procedure.GraphStep) string {
 	}
 	var text strings.Builder
 	for i, step := range steps[:min(named, len(steps))] {
-		if i > 0 && step.Group != "" && step.Group == steps[i-1].Group {
-			text.WriteString("、")
-		} else if i > 0 {
-			text.WriteString("，或者")
+		if i > 0 {
+			text.WriteString(conjunction(steps[i-1], step))
 		}
 		switch {
 		case step.Kind == procedure.StepEnd:
 			text.WriteString("办件结束（" + step.Title + "）")
+		case step.When != "":
+			text.WriteString(step.Title + "（" + step.When + "）")
 		case step.Kind == procedure.StepTask && step.Who != "":
 			text.WriteString(step.Title + "（" + step.Who + "）")
 		default:
@@ -104,6 +104,17 @@ func describeFollowing(when string, steps []procedure.GraphStep) string {
 		text.WriteString("等")
 	}
 	return "下一步：" + when + text.String() + "。"
+}
+
+// conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or exclude each other.
+func conjunction(first, second procedure.GraphStep) string {
+	switch {
+	case first.Group != "" && first.Group == second.Group:
+		return "、"
+	case first.When != "" || first.Kind == procedure.StepWait:
+		return "，然后是"
+	}
+	return "，或者"
 }
 
 // listDetours returns the titles of the steps to which the facts of a case may lead from a task, whatever its answer.

@@ -113,7 +113,7 @@ func splitCells(row string) string { return strings.NewReplacer("｜", "\n", "�
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
 	// recordLine matches the lines of a document that number the record or the versions of the form, or say that nobody has answered.
-	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|^尚无意见｜`)
+	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|重新清点以后改过的得票|^尚无意见｜`)
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.
@@ -122,7 +122,7 @@ var wordLines = strings.NewReplacer("</w:p></w:tc>", "｜", "</w:p>", "\n", "</w
 // readSentences returns the sentences of a Word file, without its history of the form, which keeps the slip.
 func readSentences(file []byte) []string {
 	markup := wordTable.ReplaceAllStringFunc(wordLines.Replace(wordMarkup(file)), func(table string) string {
-		if strings.HasPrefix(stripTags(table), "栏目｜原来｜改为") {
+		if text := stripTags(table); strings.HasPrefix(text, "栏目｜原来｜改为") || strings.HasPrefix(text, "职务｜姓名｜原来｜现在") {
 			return ""
 		}
 		return table

@@ -1,14 +1,22 @@
+import { Button } from "antd";
 import { type ReactNode, useEffect, useRef } from "react";
 
 /** A section below a picture. When it opens, its heading is brought onto the screen. */
-export function Below({ label, children }: { label: string; children: ReactNode }) {
+export function Below({ label, onClose, children }: { label: string; onClose?: () => void; children: ReactNode }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.scrollIntoView({ block: "nearest" });
   }, []);
   return (
     <section className="flow-part" aria-label={label}>
-      <h2 ref={heading}>{label}</h2>
+      <div className="flow-part-head">
+        <h2 ref={heading}>{label}</h2>
+        {onClose && (
+          <Button type="link" size="small" onClick={onClose}>
+            回到图上
+          </Button>
+        )}
+      </div>
       {children}
     </section>
   );

@@ -45,9 +45,19 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   return (
     <>
       <FlowPicture graph={picture} selected={selected} onSelect={select}>
+        {forecast && <span>「预计」按各步用足期限算</span>}
         <TimeLinks detail={detail} part={part} onOpen={openPart} />
       </FlowPicture>
-      {step && <StepPanel key={step.id} detail={detail} graph={graph} step={step} forecast={forecast} />}
+      {step && (
+        <StepPanel
+          key={step.id}
+          detail={detail}
+          graph={graph}
+          step={step}
+          forecast={forecast}
+          onClose={() => onSelect(undefined)}
+        />
+      )}
       <CaseTimes detail={detail} part={part} />
     </>
   );

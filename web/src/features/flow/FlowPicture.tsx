@@ -1,7 +1,8 @@
 import { DownOutlined, PlusOutlined, UpOutlined } from "@ant-design/icons";
 import { Checkbox } from "antd";
-import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from "react";
-import type { Box, Point } from "./geometry";
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { Box } from "./geometry";
+import { Lines } from "./Lines";
 import { furtherEdges, type Line, layOut } from "./layout";
 import { listText, narrowWidth, type PlacedPhase } from "./place";
 import type { Graph, Step } from "./types";
@@ -30,6 +31,7 @@ const classes = (...names: (string | false | undefined)[]) => names.filter(Boole
 /** Draws a procedure within the width that it is given. Its steps are buttons in reading order. */
 export function FlowPicture({ graph, selected, onSelect, children }: Props) {
   const [frame, width] = useWidth();
+  useFocusReturn(frame, selected);
   const [unfolded, setUnfolded] = useState<string[]>([]);
   const foldable = useMemo(
     () => (width < narrowWidth ? graph.phases.filter((p) => p.state === "done").map((p) => p.id) : []),
@@ -91,6 +93,17 @@ function useWidth() {
     return () => observer.disconnect();
   }, []);
   return [ref, width] as const;
+}
+
+/** Gives the focus back to the step that was selected, if the focus has gone with what stood below the picture. */
+function useFocusReturn(frame: RefObject<HTMLElement | null>, selected?: string) {
+  const pressed = useRef<HTMLElement>(undefined);
+  useEffect(() => {
+    if (!selected && document.activeElement === document.body) {
+      pressed.current?.focus();
+    }
+    pressed.current = frame.current?.querySelector<HTMLElement>("[aria-pressed=true]") ?? undefined;
+  }, [frame, selected]);
 }
 
 interface PhaseProps extends Selection {
@@ -196,59 +209,6 @@ function Pluses({ lines, from }: { lines: Line[]; from: string }) {
       </button>
     );
   });
-}
-
-/** Returns the triangle at the end of a line. */
-function arrowOf(corners: Point[]): string {
-  const [before, tip] = corners.slice(-2);
-  if (!before || !tip) {
-    return "";
-  }
-  const [dx, dy] = [Math.sign(tip.x - before.x), Math.sign(tip.y - before.y)];
-  const [x, y] = [tip.x - 7 * dx, tip.y - 7 * dy];
-  return `${tip.x},${tip.y} ${x + 3.5 * dy},${y + 3.5 * dx} ${x - 3.5 * dy},${y - 3.5 * dx}`;
-}
-
-function Lines({ lines, selected }: { lines: Line[]; selected?: string }) {
-  const isSelected = (line: Line) => line.edges.some((e) => e.from === selected);
-  // Where lines run together, the last one is seen.
-  const weightOf = (line: Line) => 2 * Number(isSelected(line)) + Number(line.taken);
-  return (
-    <svg className="flow-lines" aria-hidden>
-      {[...lines]
-        .sort((a, b) => weightOf(a) - weightOf(b))
-        .map((line) => {
-          // Dashes count from the arrow, so that they coincide where lines run together.
-          const points = [...line.corners]
-            .reverse()
-            .map(({ x, y }) => `${x},${y}`)
-            .join(" ");
-          const { label } = line;
-          return (
-            <g
-              key={points}
-              className={classes(
-                line.back && "flow-back",
-                line.taken && "flow-taken",
-                isSelected(line) && "flow-leaving",
-              )}
-            >
-              <polyline points={points} />
-              <polygon points={arrowOf(line.corners)} />
-              {label && (
-                <text
-                  x={label.box.x + (label.upright ? 6.5 : 0)}
-                  y={label.box.y + (label.upright ? 0 : 12)}
-                  writingMode={label.upright ? "vertical-rl" : undefined}
-                >
-                  {label.text}
-                </text>
-              )}
-            </g>
-          );
-        })}
-    </svg>
-  );
 }
 
 function Legend({ graph }: { graph: Graph }) {

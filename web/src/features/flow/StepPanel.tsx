@@ -13,10 +13,11 @@ interface Props {
   graph: ServerGraph;
   step: ServerStep;
   forecast?: Forecast;
+  onClose: () => void;
 }
 
 /** Shows one step of a case: who acts and when, where it leads, its legal basis, its deadlines, and what a delay would mean. */
-export function StepPanel({ detail, graph, step, forecast }: Props) {
+export function StepPanel({ detail, graph, step, forecast, onClose }: Props) {
   const [trying, setTrying] = useState(false);
   const { number } = detail.case;
   const { mark, stages = [] } = step;
@@ -26,7 +27,10 @@ export function StepPanel({ detail, graph, step, forecast }: Props) {
   const ways = graph.edges
     .filter((e) => e.from === step.id)
     .map((e) => `${graph.steps.find((s) => s.id === e.to)?.title}${e.label ? `（${e.label}）` : ""}`);
-  const basis = stage?.basis.text;
+  const wait = detail.waits.find((w) =>
+    step.waits?.some((code) => (code.endsWith("*") ? w.what?.startsWith(code.slice(0, -1)) : w.what === code)),
+  );
+  const basis = stage?.basis.text ?? wait?.basis?.text;
   const facts = [
     ["情况", stateOf(step, expected)],
     ["谁办", mark?.by ?? step.who],
@@ -37,7 +41,7 @@ export function StepPanel({ detail, graph, step, forecast }: Props) {
   ].filter(([, value]) => value);
   const open = forecast?.steps.find((s) => s.bodies.length > 0 && s.graph_step === step.id);
   return (
-    <Below label={step.title}>
+    <Below label={step.title} onClose={onClose}>
       <dl className="flow-facts">
         {facts.map(([name, value]) => (
           <Fragment key={name}>

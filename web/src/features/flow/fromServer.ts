@@ -19,7 +19,7 @@ export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
     phases: graph.phases.map(toPhase),
     steps: graph.steps.map((step) => ({
       id: step.id,
-      phase: step.phase,
+      phase: phaseOf(step, graph),
       title: step.title,
       note: noteOf(step, forecast),
       state: step.mark && stepStates[step.mark.state],
@@ -35,6 +35,13 @@ export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
 }
 
 const stepStates: Partial<Record<string, Step["state"]>> = { done: "done", current: "now", stopped: "stopped" };
+
+/** An end without success stands in the phase of the first step that leads to it, so that its line is short. */
+function phaseOf(step: ServerStep, { steps, edges }: ServerGraph): string {
+  const leadsHere = (from: ServerStep) => edges.some((e) => e.from === from.id && e.to === step.id);
+  const source = step.kind === "end" && step.exception ? steps.find(leadsHere) : undefined;
+  return (source ?? step).phase;
+}
 
 function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phase {
   const phase = { id: name, title: name };
@@ -64,7 +71,7 @@ function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
     case "done":
       return mark.by ?? briefDay(mark.day);
     case "current":
-      return mark.day ? `${briefDay(mark.day)}截止` : "进行中";
+      return mark.day ? `${shortDay(mark.day).replace(/（.*/, "")}截止` : "进行中";
     case "stopped":
       return "没有办完";
     default: {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Box, overlaps, type Point, segmentsOf } from "./geometry";
-import { type Layout, layOut } from "./layout";
+import { furtherEdges, type Layout, layOut } from "./layout";
 import type { Edge, Graph, Step } from "./types";
 
 /** Returns a graph of up to seven phases with branches, returns, groups and optional steps. The same seed gives the same graph. */
@@ -121,5 +121,20 @@ describe("a small procedure", () => {
     const layout = layOut(graph, 360, { folded: ["review"] });
     expect(layout.phases).toHaveLength(2);
     expect(boxesOf(layout).map((s) => s.step.id)).toEqual(["file"]);
+  });
+});
+
+describe("a crowded picture", () => {
+  const ids = Array.from({ length: 12 }, (_, i) => `s${i}`);
+  const onward = ids.slice(1).map((to, i): Edge => ({ from: `s${i}`, to }));
+  const returns = ids.slice(1).map((from): Edge => ({ from, to: "s0", back: true, taken: from === "s3" }));
+  const leftOut = (edges: Edge[]) => furtherEdges({ phases: [], steps: [], edges }).map((e) => e.from);
+
+  it("leaves out returns, but not one that was taken or is the only way out of a step", () => {
+    expect(leftOut([...onward, ...returns])).toEqual(["s1", "s2", "s4", "s5", "s6", "s7", "s8", "s9", "s10"]);
+  });
+
+  it("is not one with a few returns", () => {
+    expect(leftOut([...onward, ...returns.slice(0, 5)])).toEqual([]);
   });
 });

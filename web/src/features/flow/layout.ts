@@ -76,8 +76,8 @@ export function layOut(graph: Graph, width: number, { folded = [], edges = graph
   return { ...placement, lines: routes.map((route) => route.line) };
 }
 
-/** A picture is crowded if it has more edges than this, in all or beside those that it always keeps. */
-const readable = { all: 45, further: 12 };
+/** A picture is crowded if it has more edges than this beside those that it always keeps. */
+const mostFurtherEdges = 8;
 
 /**
  * Returns the edges that a crowded picture leaves out at first, or none if it is not crowded. The picture keeps the edges that were taken,
@@ -94,7 +94,7 @@ export function furtherEdges(graph: Graph): Edge[] {
     }
   }
   const further = edges.filter((e) => !kept.includes(e));
-  return edges.length > readable.all || further.length > readable.further ? further : [];
+  return further.length > mostFurtherEdges ? further : [];
 }
 
 /** Returns the lines to draw. The short ones forward come first, so that they get the straight ways. */

@@ -55,6 +55,7 @@ const fits: Fit[] = [
   { text: 92, columns: 3, isBeside: (step) => !step.end },
   { text: 92, columns: 2, isBeside: (step) => !step.end },
   { text: 92, columns: 2, isBeside: (_, inLongestPhase) => inLongestPhase },
+  { text: 92, columns: 2, isBeside: () => false },
 ];
 
 /** Places all phases within the width. A folded phase shows only its heading. */

@@ -45,7 +45,7 @@ export default function StepCounts() {
         {(shown) => <FlowPicture key={kind} graph={shown} selected={selected} onSelect={(id) => set({ step: id })} />}
       </Loaded>
       {step && (
-        <Below key={step.id} label={`停在「${step.title}」的办件`}>
+        <Below key={step.id} label={`停在「${step.title}」的办件`} onClose={() => set({ step: undefined })}>
           <Standing kind={kind} step={step.id} />
         </Below>
       )}

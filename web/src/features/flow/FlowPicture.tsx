@@ -43,7 +43,7 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
   const layout = useMemo(() => {
     const folded = foldable.filter((id) => !unfolded.includes(id));
     const edges = graph.edges.filter((e) => complete || e.from === focus || !further.includes(e));
-    return width > 0 ? layOut(graph, Math.max(width, leastWidth), { folded, edges }) : undefined;
+    return width > 0 ? layOut(graph, width, { folded, edges }) : undefined;
   }, [graph, width, foldable, unfolded, complete, further, focus]);
   const toggle = (id: string) =>
     setUnfolded(unfolded.includes(id) ? unfolded.filter((u) => u !== id) : [...unfolded, id]);
@@ -84,7 +84,11 @@ function useWidth() {
   const ref = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
-    const measure = () => setWidth(ref.current?.clientWidth ?? 0);
+    const measure = () => {
+      const measured = ref.current?.clientWidth ?? 0;
+      // A page that is hidden or being captured has no width for a moment. The picture then stays as it is.
+      setWidth((old) => (measured >= leastWidth ? measured : old || leastWidth));
+    };
     const observer = new ResizeObserver(measure);
     if (ref.current) {
       observer.observe(ref.current);

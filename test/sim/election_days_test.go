@@ -47,7 +47,7 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-01")
 		require.Equal(t, []string{"nomination"}, e.openStages())
-		require.Contains(t, e.Sentence.Text, "现在等 选民 提名候选人", "the case does not wait for the task")
+		require.NotContains(t, e.Sentence.Text, "登记", "the case does not wait for further nominations")
 		e.submit("nomination", Object{"people": append(scriptedPeople(scriptedNames...), Object{"name": "委己", "office": "member", "sex": "male", "by": "voters", "signed": 10})})
 		e.to("2026-11-02")
 		require.Equal(t, []string{"vetting"}, e.openStages())

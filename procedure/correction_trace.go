@@ -12,6 +12,7 @@ type Tracer func(context.Context, Comparison) (Sequel, error)
 type Comparison struct {
 	Progress
 	Filer Filer
+	Since int64 // the event that entered the first wrong value
 	// Was and Is are its events up to now in both variants, with the filed form: see FormBefore.
 	Was, Is []Event
 }

@@ -319,7 +319,8 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 // traceDefinition adds what a procedure that is defined as data derives from the two variants, and returns the consequence.
 func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequence, error) {
 	filer := procedure.Filer{Actor: a.progress.Pinned.Initiator, District: a.Case.District, Case: a.Case.Number, Filed: a.Case.StartedAt}
-	s, err := a.intake.Corrections.Trace(ctx, procedure.Comparison{Progress: a.progress, Filer: filer, Was: a.was.events, Is: a.is.events})
+	both := procedure.Comparison{Progress: a.progress, Filer: filer, Since: a.Since, Was: a.was.events, Is: a.is.events}
+	s, err := a.intake.Corrections.Trace(ctx, both)
 	if err != nil {
 		return nil, err
 	}

@@ -61,11 +61,16 @@ func (c *tracer) copyTracer() *tracer {
 // line too, unless it has returned the matter (退回).
 func (c *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jump string) {
 	w := Walk{Known: known}
+	start, entered := c.copyTracer(), s
 	for seen := map[int]bool{}; !w.IsOver(list) && !s.stopped; {
 		l := list[w.At]
 		seen[w.At] = true
 		var r Result
 		s, r = c.traceLine(l, w.Known, s)
+		if c.hasEndedBeforeSlip(l, w.Known) { // a revision has brought the slip, so the lines up to here have not read it
+			c.rework, c.refusal = start.rework, start.refusal
+			s.changed, s.displays, s.copies = entered.changed, entered.displays, entered.copies
+		}
 		w, _ = w.Next(list, r)
 		if !s.stopped && !w.IsOver(list) && seen[w.At] {
 			s.stopped, jump = true, textIf(r.Answer != procedure.Return, l.Name)
@@ -73,6 +78,19 @@ func (c *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jump
 	}
 	s.out = w.Out
 	return s, jump
+}
+
+// hasEndedBeforeSlip reports whether l is a stage that was last left before the first wrong value was entered.
+func (c *tracer) hasEndedBeforeSlip(l Line, known Values) bool {
+	if l.Ask == nil || c.IsUnfinished(l.Name) || c.Definition.SetAt(l.Name, known) != (procedure.Set{}) {
+		return false
+	}
+	for _, exit := range slices.Backward(c.Exits) {
+		if exit.Stage == l.Name {
+			return exit.Seq < c.Since
+		}
+	}
+	return false
 }
 
 // isUndoable reports whether the case can return into a loop: the latest answer was given before the jump, and has not rewritten

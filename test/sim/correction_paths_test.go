@@ -239,3 +239,26 @@ func TestACorrectedDisplayKeepsTheInvestigationOfAnUpheldObjection(t *testing.T)
 		require.Equal(t, []string{"investigate"}, openStageNames(c))
 	})
 }
+
+func TestASlipInARevisionRepeatsNoEarlierStage(t *testing.T) {
+	story(t, func(w *World) {
+		a, b, right := w.Communities[0].Code, w.Communities[1].Code, w.Communities[2].Code
+		for _, community := range []string{a, b, right} {
+			w.Actor(community, procedure.CommunityDirector)
+		}
+		hotline := w.Actor(DistrictCode+"-CY", procedure.Hotline)
+		c := fileOnline(w, publishFile(t, w, expandStages(stepsHead+`public: true
+order:
+  - {name: local, ask: {title: 社区办理, who: {role: community.director, at: communities}, USUAL]}}
+  - {name: dispatch, ask: {title: 派单, who: {role: hotline, at: district}, above: {role: government.office, at: district}, USUAL,
+      {answer: revise, label: 改社区, opinion: true, revises: [community], then: dispatch}]}}
+  - end: {state: completed, text: 已办结}
+`)).Kind, Object{"matter": "路灯", "community": a})
+		agreeAt(c, "local")
+		sendAnswer(c, "dispatch", "revise", reply{by: hotline, opinion: "不在这个社区。", form: wholeForm(c, Object{"community": b})}).Must()
+
+		correct(c, hotline, Object{"community": right}).Must()
+		confirmCorrection(c)
+		require.Equal(t, []string{"dispatch"}, openStageNames(c))
+	})
+}

@@ -36,7 +36,8 @@ func TestConformance_EveryDecidingStageNamesWhatItShows(t *testing.T) {
 			}
 		}
 		for stage, fields := range shows {
-			if _, known := p.Stage(stage); stage != "" {
+			if stage != "" {
+				_, known := p.Stage(stage)
 				assert.True(t, known, "%s has no stage %s", p.Kind, stage)
 			}
 			for _, field := range fields {

@@ -35,7 +35,7 @@ var flowchart = graph.New(
 		Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
 
 	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(), // a lot begins here
-	graph.Step(Invitation),
+	graph.Step(Invitation).If("内容改了，重新审查", Funding.Name),
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
 	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
 		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),
@@ -45,7 +45,7 @@ var flowchart = graph.New(
 	graph.Step(Evaluation).If("", Again.Name),
 	graph.Step(Award).On(Next, Award.Name).As("").If("", Again.Name),
 	graph.Step(Notice),
-	graph.Step(Again).Exception().On(procedure.Submit, graph.WaitID("start")).As("重新公告").
+	graph.Step(Again).Exception().On(procedure.Submit, graph.WaitID("start")).As("重新公告").If("", Funding.Name).
 		Ends(procedure.Abandon, procedure.Rejected, "不再采购"),
 	graph.Optional(Change).Only(inCompetition),
 	graph.Step(FinalCall).WhenNeeded().With(WaitFinal).Only(withoutLots),

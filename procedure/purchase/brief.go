@@ -49,7 +49,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	}
 	switch in.Stage {
 	case Again.Name:
-		b.Headline = strings.TrimSuffix(f.voidReason(s), "。")
+		b.Headline = f.describeSetback(s)
 	case Award.Name, Notice.Name:
 		b = f.briefOfEvaluation(s)
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
@@ -64,6 +64,14 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		}
 	}
 	return b, nil
+}
+
+// describeSetback returns why a round has failed. It counts no suppliers in a form without any, since they may be hidden from the reader.
+func (f Form) describeSetback(s State) string {
+	if len(f.Bidders) == 0 && (s.Setback == TooFewQualified || s.Setback == TooFewValid) {
+		return "符合要求的供应商不足"
+	}
+	return strings.TrimSuffix(f.voidReason(s), "。")
 }
 
 // openingBasis returns the law under which offers are opened, or "" for a tender, whose articles the stage cites.

@@ -11,9 +11,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 	"gongzhi/verify"
@@ -150,6 +152,29 @@ func TestAreasRevealDissenters(t *testing.T) {
 		}
 		require.Equal(t, view(w), view(other))
 	}
+}
+
+func TestATaskShowsWithheldAreasOnlyToThoseWhoReadTheRoll(t *testing.T) {
+	t.Parallel()
+	w := voted(withRoll(t, differentAreas(12), withholding), 12, 0)
+	briefFor := func(login string, holder procedure.Holder) string {
+		task := servertest.SampleTask()
+		task.Holder = holder
+		id := w.OpenTask(servertest.PollNumber, task)
+		detail := servertest.Read[cases.CaseDetail](t, w.As(login).Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
+		i := slices.IndexFunc(detail.Tasks, func(v cases.TaskView) bool { return v.ID == id })
+		require.Contains(t, detail.Tasks[i].Brief.Headline, "计票结果")
+		brief, err := json.Marshal(detail.Tasks[i].Brief)
+		require.NoError(t, err)
+		return string(brief)
+	}
+	totals := board(w, "witness").Poll.Result.Totals
+	yes, no := fmt.Sprint(totals.Yes.Area), fmt.Sprint(totals.No.Area)
+
+	shown := figures(briefFor("witness", procedure.Holder{Unit: "0101", Role: procedure.Witness}))
+	require.True(t, shown[yes] && shown[no])
+	shown = figures(briefFor("office", procedure.Holder{Unit: "XW-SG", Role: procedure.AdmissionOffice}))
+	require.False(t, shown[yes] || shown[no])
 }
 
 func TestWithheldExports(t *testing.T) {

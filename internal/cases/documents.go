@@ -141,7 +141,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		document.Document[any]
 	}
 	var all []chosen
-	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文书」里重新选。", k.Title)
+	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文件」里重新选。", k.Title)
 	for _, number := range choice.Cases {
 		m, err := s.loadForReading(ctx, number)
 		if err != nil {

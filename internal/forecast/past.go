@@ -14,7 +14,7 @@ import (
 
 // ErrDiffers is returned if replaying the case does not reproduce its record, so that any date would be a guess.
 var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
-	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「期限」。")
+	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「全部期限」。")
 
 // dateNeutralActions change no date, so the replay skips them. The simulation uses the calendar in force anyway.
 var dateNeutralActions = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}

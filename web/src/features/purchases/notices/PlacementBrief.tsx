@@ -23,7 +23,7 @@ export default function PlacementBrief({ detail, stage, answer }: SlotProps["ans
         <Alert
           type="info"
           showIcon
-          title="本系统的网页不能代替财政部门指定的媒体。请当天在「公告」里复制、发布到那里，再登记网址。"
+          title="本系统的网页不能代替财政部门指定的媒体。请当天在「文件 › 对外发布」里复制、发布到那里，再登记网址。"
         />
       )}
       {stage === "contract_notice" && (

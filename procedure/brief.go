@@ -65,7 +65,6 @@ type Briefing struct {
 	// private field from them.
 	Form   json.RawMessage
 	Events []Event
-	Today  calendar.Date
 }
 
 // AddRow appends a row without a bar.

@@ -93,7 +93,7 @@ func (s MatterSource) Field(title, field string) MatterFact {
 	case isList:
 		return s.describeList(fact, rows)
 	case s.writer.Widgets[field] == string(FieldMoney):
-		fact.Text = BriefYuan(s.Number(field))
+		fact.Text = ShortYuan(s.Number(field))
 	default:
 		fact.Text = s.writer.text(schema, field, value)
 	}
@@ -165,8 +165,8 @@ func (s MatterSource) Filer(title string) MatterFact {
 // HasEntered reports whether the case has come to a stage.
 func (s MatterSource) HasEntered(stage string) bool { return slices.Contains(s.Entered, stage) }
 
-// BriefYuan formats an amount in fen as briefly as is exact: 96 万元, 12.5 万元, 2,800 元, 10,000.50 元.
-func BriefYuan(fen int64) string {
+// ShortYuan formats an amount in fen as briefly as is exact: 96 万元, 12.5 万元, 2,800 元, 10,000.50 元.
+func ShortYuan(fen int64) string {
 	const hundredYuan = 100 * 100
 	if fen >= 100*hundredYuan && fen%hundredYuan == 0 {
 		wan := strings.TrimRight(NumberText(fen/hundredYuan, 2, ""), "0")

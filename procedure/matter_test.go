@@ -46,6 +46,6 @@ func TestBriefAmountsAreExact(t *testing.T) {
 		280000: "2,800 元", 1000000: "1 万元", 10000000: "10 万元", 12500000: "12.5 万元", 12340000: "12.34 万元",
 		12345000: "123,450 元", 1000050: "10,000.50 元",
 	} {
-		require.Equal(t, want, BriefYuan(fen))
+		require.Equal(t, want, ShortYuan(fen))
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -72,7 +71,7 @@ func (s *Service) addBriefs(ctx context.Context, m Loaded, d *CaseDetail, isWant
 func (s *Service) loadBrief(ctx context.Context, m Loaded, filing FilingView, stage string) (b procedure.Brief, err error) {
 	intake := s.Intakes[m.Case.Kind]
 	if intake.Brief != nil {
-		in := procedure.Briefing{Number: m.Case.Number, Stage: stage, Form: filing.Form, Today: calendar.DateOf(m.now)}
+		in := procedure.Briefing{Number: m.Case.Number, Stage: stage, Form: filing.Form}
 		if in.Events, err = s.Reader.Events(ctx, m.Case.Number, 0, 0); err != nil {
 			return b, err
 		}

@@ -68,8 +68,9 @@ func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]jso
 	})
 	// A definition's stage starts again from its former values. One in Go that is Anew records another meeting or opening.
 	replacesOwn := isRepeated && (!stage.Anew || m.proc.Definition != "")
-	fields := slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(now)))))
-	return slices.DeleteFunc(fields, func(field string) bool {
+	inEither := maps.Clone(was)
+	maps.Copy(inEither, now)
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(inEither)), func(field string) bool {
 		switch {
 		case procedure.IsSameJSON(was[field], now[field]), m.proc.Definition == "" && slices.Contains(m.proc.Computed, field):
 			return true

@@ -25,11 +25,6 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	return s.markGraph(ctx, m, events)
-}
-
-// markGraph returns the graph of the case m with its marks. events are all of its events.
-func (s *Service) markGraph(ctx context.Context, m Loaded, events []procedure.Event) (procedure.Graph, error) {
 	path, err := casepath.Trace(graph.Clone(m.proc.Graph), events)
 	if err != nil {
 		return procedure.Graph{}, err

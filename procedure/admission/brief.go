@@ -25,12 +25,14 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if err := h.Fold(in.Events, nil); err != nil {
 		return b, err
 	}
-	for _, decided := range h.Exits {
-		if decided.Stage == Decision.Name && decided.Answer == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
-			b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
-		} else if decided.Stage == Decision.Name {
-			b = procedure.Brief{}
+	decided := procedure.NoAnswer
+	for _, exit := range h.Exits {
+		if exit.Stage == Decision.Name {
+			decided = exit.Answer
 		}
+	}
+	if decided == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
+		b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
 	}
 	return b, nil
 }

@@ -17,8 +17,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
 		Corrections: corrections(), DraftNotice: draftNotice,
-		Matter: describeMatter,
-		Shows:  shownFields(),
+		Matter: describeMatter, Shows: shownFields(),
 	}
 }
 

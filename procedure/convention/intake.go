@@ -17,8 +17,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
 		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose, Corrections: corrections(), DraftNotice: draftNotice,
-		Matter: describeMatter,
-		Shows:  shownFields(), Brief: brief,
+		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
 

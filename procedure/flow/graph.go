@@ -14,7 +14,7 @@ const stepAuto = "auto"
 
 // Flowchart returns the graph of the definition, without the lines that need nobody.
 func (d *Definition) Flowchart() *procedure.Graph {
-	g := d.chartLines()
+	g := d.graphOfLines()
 	chart.Remove(g, func(s procedure.GraphStep) bool { return s.Kind == stepAuto })
 	chart.SortByFlow(g)
 	for i, s := range g.Steps {
@@ -33,17 +33,17 @@ func isException(g *procedure.Graph, s procedure.GraphStep) bool {
 	return fails(s) || leadsBack && !leadsOn
 }
 
-// charter collects the steps and edges of a definition.
-type charter struct {
+// graphBuilder collects the steps and edges of a definition.
+type graphBuilder struct {
 	d     *Definition
 	g     *procedure.Graph
 	phase string // of the last stage
 	group string // the line whose lanes are one step each, while these are added
 }
 
-// chartLines returns the graph with a step for every line. It leaves out the edges to lines that do not exist.
-func (d *Definition) chartLines() *procedure.Graph {
-	c := &charter{d: d, g: &procedure.Graph{Background: []string{procedure.WaitCall}}, phase: "办理"}
+// graphOfLines returns the graph with a step for every line. It leaves out the edges to lines that do not exist.
+func (d *Definition) graphOfLines() *procedure.Graph {
+	c := &graphBuilder{d: d, g: &procedure.Graph{Background: []string{procedure.WaitCall}}, phase: "办理"}
 	if first := findFirst(d.Lines(), func(l *Line) bool { return l.Ask != nil }); first != nil {
 		c.phase = (*first).Ask.phase()
 	}
@@ -69,14 +69,14 @@ func firstName(list []Line, otherwise string) string {
 }
 
 // addList adds the lines of a list. after is the step that follows the list.
-func (c *charter) addList(list []Line, after string) {
+func (c *graphBuilder) addList(list []Line, after string) {
 	for i, l := range list {
 		c.addLine(l, firstName(list[i+1:], after))
 	}
 }
 
 // addLine adds the step of a line and its edges. next is the step that follows it. A line with a condition can be skipped.
-func (c *charter) addLine(l Line, next string) {
+func (c *graphBuilder) addLine(l Line, next string) {
 	step := c.describeStep(l)
 	c.g.Steps = append(c.g.Steps, step)
 	onward := procedure.GraphEdge{From: l.Name, To: next}
@@ -118,7 +118,7 @@ func (c *charter) addLine(l Line, next string) {
 }
 
 // addBypass adds the edge that a case takes if the condition of a line does not hold.
-func (c *charter) addBypass(l Line, step procedure.GraphStep, onward procedure.GraphEdge) {
+func (c *graphBuilder) addBypass(l Line, step procedure.GraphStep, onward procedure.GraphEdge) {
 	onward.Passes = true
 	if step.Kind == stepAuto {
 		onward.Applies = c.d.mayBe(l.When, false)
@@ -131,7 +131,7 @@ func (c *charter) addBypass(l Line, step procedure.GraphStep, onward procedure.G
 }
 
 // describeStep returns the step of a line.
-func (c *charter) describeStep(l Line) procedure.GraphStep {
+func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	d := c.d
 	s := procedure.GraphStep{ID: l.Name, Line: l.Name, Kind: procedure.StepWait, When: d.describeTests(l.When), Applies: d.mayBe(l.When, true)}
 	phase := c.phase
@@ -180,7 +180,7 @@ func (d *Definition) describePost(w Who) string {
 }
 
 // addAnswers adds the edges of a stage's answers, returns and silence. onward is the edge to the next line.
-func (c *charter) addAnswers(l Line, onward procedure.GraphEdge) {
+func (c *graphBuilder) addAnswers(l Line, onward procedure.GraphEdge) {
 	add := func(answer procedure.Answer, to, label string, applies procedure.CaseTest) {
 		e := procedure.GraphEdge{From: l.Name, To: to, Label: label}
 		if to == "" || to == Onward {
@@ -213,7 +213,7 @@ func (c *charter) addAnswers(l Line, onward procedure.GraphEdge) {
 }
 
 // addLanes adds the lists of a line that runs them side by side. branch adds the edge that leads into a list.
-func (c *charter) addLanes(l Line, after string, branch func(to string)) {
+func (c *graphBuilder) addLanes(l Line, after string, branch func(to string)) {
 	lists := l.Lists()
 	if c.group == "" && len(lists) > 1 && !slices.ContainsFunc(lists, func(list []Line) bool { return !isSingleStage(list) }) {
 		c.phase = (*findFirst(lists[0], func(l Line) bool { return l.Ask != nil })).Ask.phase()
@@ -240,7 +240,7 @@ func isSingleStage(list []Line) bool {
 }
 
 // addRepetition adds the list of a line that repeats it, with the edges that lead from its end to the next period and onward.
-func (c *charter) addRepetition(l Line, onward procedure.GraphEdge) {
+func (c *graphBuilder) addRepetition(l Line, onward procedure.GraphEdge) {
 	periodEnd := l.Name + ":period"
 	chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: firstName(l.Every.Do, periodEnd), Passes: true, Applies: c.d.mayBe(l.When, true)})
 	c.addList(l.Every.Do, periodEnd)

@@ -3,9 +3,9 @@ package flow
 import (
 	"context"
 	"slices"
+	"unicode/utf8"
 
 	"gongzhi/procedure"
-	"unicode/utf8"
 )
 
 // describeMatter derives the matter of a case from its form. The line is the first long text of the filing, or else the definition's

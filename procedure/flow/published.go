@@ -145,6 +145,7 @@ func (d *Definition) layoutHints() map[string]any {
 			brief = append(brief, f.Name)
 		}
 	}
+	// The console reads neither brief nor stressed. They stay because released versions have sent them to clients.
 	hints := map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
 		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
 	if retained := strings.TrimSpace(d.Retained); retained != "" {

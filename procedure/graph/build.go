@@ -74,7 +74,8 @@ func addExits(g *procedure.Graph, n Node, next []string) {
 	if len(n.options) > 0 && len(onward.Answers) == 0 {
 		next = nil
 	}
-	for _, onward.To = range next {
+	for _, to := range next {
+		onward.To = to
 		AddEdge(g, onward)
 	}
 	for _, e := range n.exits {

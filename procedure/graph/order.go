@@ -23,7 +23,8 @@ func SortByFlow(g *procedure.Graph) {
 				next.Phase = s.Phase
 			}
 		}
-		sorted, left = append(sorted, next), slices.Delete(left, i, i+1)
+		sorted = append(sorted, next)
+		left = slices.Delete(left, i, i+1)
 	}
 	g.Steps = sorted
 	Complete(g)

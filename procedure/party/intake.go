@@ -25,8 +25,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
-		Matter: describeMatter,
-		Shows:  shownFields(), Brief: brief,
+		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
 

@@ -16,7 +16,7 @@ func (i intake) describeMatter(ctx context.Context, in procedure.MatterSource) (
 		}
 		if result := r.State.Result(); result.Winner != nil && result.Void.Cause == "" {
 			winner = procedure.MatterFact{Title: "成交供应商", Text: result.Winner.Name}
-			price = procedure.MatterFact{Title: "成交金额", Text: procedure.BriefYuan(result.Winner.Price)}
+			price = procedure.MatterFact{Title: "成交金额", Text: procedure.ShortYuan(result.Winner.Price)}
 		}
 	}
 	return procedure.NewMatter(in.Field("", "need"),

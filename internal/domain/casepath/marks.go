@@ -126,7 +126,8 @@ func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
 		leadsBack := slices.Contains(standing, queue[0]) && p.graph.Step(queue[0]).Exception
 		for _, e := range g.Edges {
 			if e.From == queue[0] && (!e.Back || leadsBack) && !ahead[e.To] {
-				ahead[e.To], queue = true, append(queue, e.To)
+				ahead[e.To] = true
+				queue = append(queue, e.To)
 			}
 		}
 	}

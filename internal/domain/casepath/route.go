@@ -53,9 +53,9 @@ func (p *Path) findWay(x *exit, step string, overDone bool) []int {
 			switch {
 			case e.From != at:
 				continue
-			case at == x.step && !p.isOpenTo(e, x.answer):
+			case at == x.step && !p.mayTake(e, x.answer):
 				continue
-			case at != x.step && !e.Passes && !(overDone && p.wasOpen(e)):
+			case at != x.step && !e.Passes && !(overDone && p.wasDoneToward(e)):
 				continue
 			}
 			way := append(slices.Clip(ways[at]), i)
@@ -63,21 +63,22 @@ func (p *Path) findWay(x *exit, step string, overDone bool) []int {
 				return way
 			}
 			if _, seen := ways[e.To]; !seen {
-				ways[e.To], queue = way, append(queue, e.To)
+				ways[e.To] = way
+				queue = append(queue, e.To)
 			}
 		}
 	}
 	return nil
 }
 
-// isOpenTo reports whether an answer may lead along an edge. An answer that no edge of the step names may take any.
-func (p *Path) isOpenTo(e procedure.GraphEdge, answer procedure.Answer) bool {
+// mayTake reports whether an answer may lead along an edge. An answer that no edge of the step names may take any.
+func (p *Path) mayTake(e procedure.GraphEdge, answer procedure.Answer) bool {
 	names := func(o procedure.GraphEdge) bool { return o.From == e.From && slices.Contains(o.Answers, answer) }
 	return e.AnyAnswer || names(e) || !slices.ContainsFunc(p.graph.Edges, names)
 }
 
-// wasOpen reports whether the step from which an edge leads was done before, with an answer that may lead along the edge.
-func (p *Path) wasOpen(e procedure.GraphEdge) bool {
+// wasDoneToward reports whether the step from which an edge leads was done before, with an answer that may lead along the edge.
+func (p *Path) wasDoneToward(e procedure.GraphEdge) bool {
 	v := p.visits[e.From]
 	if v == nil {
 		return false
@@ -85,5 +86,5 @@ func (p *Path) wasOpen(e procedure.GraphEdge) bool {
 	if len(v.answers) == 0 {
 		return !v.isCut
 	}
-	return slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return p.isOpenTo(e, a) })
+	return slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return p.mayTake(e, a) })
 }

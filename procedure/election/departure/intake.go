@@ -19,8 +19,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, _ procedure.Posted) procedure.Posted { return f.Notice("") }),
-		Matter: describeMatter,
-		Shows:  shownFields(), Brief: brief,
+		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
 

@@ -29,7 +29,7 @@ func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 	}
 	first := s.Counts[slices.IndexFunc(s.Counts, func(c Count) bool { return c.Ballot == now.Ballot && c.Tally != nil })]
 	for _, is := range listVotes(*now.Tally) {
-		if was, _ := findVotes([]Tally{*first.Tally}, is.name, is.office); was.bar.Value != is.bar.Value {
+		if was := findVotes([]Tally{*first.Tally}, is.name, is.office); was.bar.Value != is.bar.Value {
 			table.AddRow(is.office.Label(), is.name, rules.Thousands(was.bar.Value), rules.Thousands(is.bar.Value))
 		}
 	}
@@ -83,16 +83,16 @@ func listVotes(t Tally) (all []personVotes) {
 	return all
 }
 
-// findVotes returns a person's votes for an office in the last of the ballots that has any.
-func findVotes(tallies []Tally, name string, office rules.Office) (personVotes, bool) {
+// findVotes returns a person's votes for an office in the last of the ballots that has any, or else zero votes.
+func findVotes(tallies []Tally, name string, office rules.Office) personVotes {
 	for _, t := range slices.Backward(tallies) {
 		for _, v := range listVotes(t) {
 			if v.name == name && v.office == office {
-				return v, true
+				return v
 			}
 		}
 	}
-	return personVotes{name: name, office: office}, false
+	return personVotes{name: name, office: office}
 }
 
 // listWinners returns those whom the ballots have seated or recalled. While a tie is open, it returns those who are certain.
@@ -108,8 +108,7 @@ func listWinners(tallies []Tally) (winners []personVotes) {
 	}
 	for _, seat := range seats {
 		if !seat.Sitting {
-			votes, _ := findVotes(tallies, seat.Name, seat.Office)
-			winners = append(winners, votes)
+			winners = append(winners, findVotes(tallies, seat.Name, seat.Office))
 		}
 	}
 	return winners

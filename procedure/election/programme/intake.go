@@ -71,8 +71,7 @@ func Intake(r electing.Reads) procedure.Intake {
 			Why:     "各社区的选举已经分别立案", Basis: election.PlatformBasis("部署以后，以各社区的办件为准"),
 			Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
 		}}},
-		Matter: describeMatter,
-		Shows:  shownFields(),
+		Matter: describeMatter, Shows: shownFields(),
 	}
 }
 

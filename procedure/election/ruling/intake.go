@@ -31,8 +31,7 @@ func (i intake) asIntake() procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Inherit: i.Inherit, Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter,
-		Shows:  shownFields(i.definition()), Brief: i.brief,
+		Matter: describeMatter, Shows: shownFields(i.definition()), Brief: i.brief,
 	}
 }
 

@@ -48,7 +48,8 @@ func Postponements() procedure.Procedure {
 		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice,
 		Withdrawal: procedure.Withdrawal{Sealed: Approve.Name,
 			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。"},
-		Stages: []procedure.Stage{Approve, Follow}, Graph: postponementFlowchart, Segments: postponementFlowchart.PhaseNames(), Schema: postponementSchema, UI: postponementUI}
+		Stages: []procedure.Stage{Approve, Follow}, Graph: postponementFlowchart, Segments: postponementFlowchart.PhaseNames(),
+		Schema: postponementSchema, UI: postponementUI}
 }
 
 // Request is the application of a postponement.
@@ -86,8 +87,7 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers, Announce: procedure.AnnounceParsed(Postponing.announce), WriteNotice: i.WriteNotice,
 		Corrections: postponementCorrections(),
 		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted { return p.Notice() }),
-		Matter:      describePostponement,
-		Shows:       map[string][]string{Approve.Name: {"communities", "until", "reason", "day", "party_day"}, Follow.Name: {"communities", "until"}},
+		Matter:      describePostponement, Shows: map[string][]string{Approve.Name: {"communities", "until", "reason", "day", "party_day"}, Follow.Name: {"communities", "until"}},
 	}
 }
 

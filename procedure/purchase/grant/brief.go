@@ -69,7 +69,8 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 	for i, g := range f.Grants {
 		table.AddRow(strconv.Itoa(i+1), g.Name, g.Points, rules.Yuan(g.Fen))
 		if g.Fen > 0 {
-			funded, total = funded+1, total+g.Fen
+			funded++
+			total += g.Fen
 		}
 		if g.Why != "" {
 			b.Findings.Warn("grant.why", "", "%s：%s", g.Name, g.Why)

@@ -30,8 +30,7 @@ func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce), Corrections: correctionRules(),
-		Matter: describeMatter,
-		Shows:  shownFields(i.definition()),
+		Matter: describeMatter, Shows: shownFields(i.definition()),
 	}
 }
 

@@ -127,7 +127,8 @@ func Inquiries() procedure.Procedure {
 		Prepare: []string{"采购的办件编号", "供应商问了什么，哪天收到"}, Decides: []string{"街道答复"},
 		Prefix: "XN", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记询问",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
-		Stages:     []procedure.Stage{Reply}, Graph: inquiryFlowchart, Segments: inquiryFlowchart.PhaseNames(), Schema: inquirySchema, UI: ui,
+		Stages:     []procedure.Stage{Reply},
+		Graph:      inquiryFlowchart, Segments: inquiryFlowchart.PhaseNames(), Schema: inquirySchema, UI: ui,
 	}
 }
 
@@ -138,7 +139,8 @@ func Challenges() procedure.Procedure {
 		Duration: "收到后 7 个工作日内答复", Prepare: []string{"采购的办件编号", "质疑函，哪天收到"}, Decides: []string{"街道负责人书面答复"},
 		Prefix: "ZY", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记质疑",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
-		Stages:     []procedure.Stage{Receipt, Answer, Dismissal}, Graph: challengeFlowchart, Segments: challengeFlowchart.PhaseNames(), Schema: challengeSchema, UI: ui,
+		Stages:     []procedure.Stage{Receipt, Answer, Dismissal},
+		Graph:      challengeFlowchart, Segments: challengeFlowchart.PhaseNames(), Schema: challengeSchema, UI: ui,
 	}
 }
 
@@ -149,6 +151,7 @@ func Complaints() procedure.Procedure {
 		Duration: "收到后 5 个工作日内审查，30 个工作日内决定", Prepare: []string{"采购和质疑的办件编号", "投诉书，哪天收到"}, Decides: []string{"区财政局处理"},
 		Prefix: "TS", Pack: purchase.PackID, Initiator: procedure.PurchaseOffice, Pauses: procedure.PurchaseOffice, Start: "登记投诉",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
-		Stages:     []procedure.Stage{Admission, Correction, Refusal, Copies, Defence, Decision}, Graph: complaintFlowchart, Segments: complaintFlowchart.PhaseNames(), Schema: complaintSchema, UI: ui,
+		Stages:     []procedure.Stage{Admission, Correction, Refusal, Copies, Defence, Decision},
+		Graph:      complaintFlowchart, Segments: complaintFlowchart.PhaseNames(), Schema: complaintSchema, UI: ui,
 	}
 }

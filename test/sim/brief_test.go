@@ -163,3 +163,20 @@ func TestAReturnedApplicationShowsWhatWasChangedAndWhy(t *testing.T) {
 		require.False(t, changes[0].Seen)
 	})
 }
+
+func TestAChangeOfAPrivateFieldIsShownOnlyToItsReaders(t *testing.T) {
+	story(t, func(w *World) {
+		const first, second = "11010519491231002X", "440524188001010014"
+		v, community := publishFile(t, w, correctableAllowance), w.Communities[0].Code
+		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
+		c := mustFile(director, v.Kind, Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": first})
+		act(office, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "supplement", "opinion": "请核对。", "form": c.Form()}).Must()
+		form := wholeForm(c, Object{"who": "王方", "card": second})
+		act(director, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "submit", "opinion": "改了。", "form": form}).Must()
+
+		requireWords(t, approvalText(c, office), first+second)
+		text := requireWords(t, approvalText(c, w.Operator), "王芳王方")
+		require.NotContains(t, text, first)
+		require.NotContains(t, text, second)
+	})
+}

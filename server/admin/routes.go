@@ -54,7 +54,7 @@ func (s *Service) routes() []rest.Route {
 			Described("对在任的人马上生效。要去掉的职责还有待办的，409 custom_post.open_tasks。"),
 		rest.Delete("/post-types/{id}", "deleteCustomPost", access.Administers, "删除自设岗位", rest.Once(s.deleteCustomPost)).
 			Described("在任的人随之免去。还有待办的，409 custom_post.open_tasks。"),
-		rest.Get("/setup", "setup", access.Administers, "启用检查", rest.Bind(s.getSetup)).
+		rest.Get("/setup", "setup", access.Administers, "开始使用", rest.Bind(s.getSetup)).
 			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
 
 		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.getOfficers)).

@@ -10,12 +10,7 @@ export default function AnswerBrief(props: SlotProps["answerBrief"]) {
   return (
     <>
       {props.detail.case.kind === "purchase" && <PlacementBrief {...props} />}
-      {followsEvaluation(props.detail, props.stage) && (
-        <details>
-          <summary>评分明细</summary>
-          <EvaluationPanel detail={props.detail} />
-        </details>
-      )}
+      {followsEvaluation(props.detail, props.stage) && <EvaluationPanel detail={props.detail} />}
       {stageDocuments(props.detail, props.stage) && <TaskDocuments {...props} />}
     </>
   );

@@ -17,6 +17,7 @@ export function useVerification(number: string) {
   return useQuery({
     queryKey: keys.case(number, "verify"),
     enabled: false,
+    gcTime: 0, // a result holds only for the events of its moment
     queryFn: () => data(api.GET("/api/v1/cases/{number}/verify", { params: { path: { number } } })),
   });
 }

@@ -8,6 +8,7 @@ import { tabOf } from "./tabs";
 it("opens the tab that holds the part which an address names", () => {
   const parts = ["materials", "events", "opinions", "days", "deadlines", "forecast", "documents", "notices", "archive"];
   expect(parts.map((part) => tabOf(part, false)).join(" ")).toBe("details flow flow flow flow flow files files files");
+  expect(tabOf("constructor", false)).toBe("details");
   expect([tabOf("inside", true), tabOf("inside", false), tabOf(null, true)]).toEqual(["inside", "details", "details"]);
 });
 
@@ -41,7 +42,7 @@ it("lists each paper once, and those of child cases apart", () => {
         "/notices/A.n2",
         "/api/v1/documents/x/docx?case=A",
       ),
-      part("采购质疑 B", "/cases/B", "/api/v1/documents/x/docx?case=B"),
+      part("采购质疑", "/cases/B", "/api/v1/documents/x/docx?case=B"),
     ],
     "A",
     ["B"],

@@ -19,6 +19,6 @@ const tabs: Record<string, Tab> = {
 
 /** The tab that a value of `?tab=` opens. Only those who watch the system have 运行. */
 export function tabOf(value: string | null, watches: boolean): Tab {
-  const tab = tabs[value ?? ""] ?? "details";
+  const tab = Object.entries(tabs).find(([name]) => name === value)?.[1] ?? "details";
   return tab === "inside" && !watches ? "details" : tab;
 }

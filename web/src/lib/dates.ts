@@ -57,14 +57,20 @@ export function setCurrentYear(today: Day): void {
   present = today.slice(0, 4);
 }
 
-/** Formats a date for the screen: 9月28日（周一）, with the year unless it is the current one. */
-export function shortDay(day: Day | undefined, year = present): string {
+/** Formats a date where there is no room for its weekday: 9月28日, with the year unless it is the current one. */
+export function plainDay(day: Day | undefined, year = present): string {
   if (!day || !/^\d{4}-\d{2}-\d{2}$/.test(day)) {
     return "";
   }
   const [y, m, d] = day.split("-");
-  const text = `${Number(m)}月${Number(d)}日（${weekdays[weekdayOf(day)]}）`;
+  const text = `${Number(m)}月${Number(d)}日`;
   return y !== year ? `${y}年${text}` : text;
+}
+
+/** Formats a date for the screen: 9月28日（周一）, with the year unless it is the current one. */
+export function shortDay(day: Day | undefined, year = present): string {
+  const text = plainDay(day, year);
+  return day && text ? `${text}（${weekdays[weekdayOf(day)]}）` : "";
 }
 
 /** Formats a date for printouts: 2026年9月28日（周一）. */

@@ -16,7 +16,7 @@ type Where = "code" | "ballot" | "receipt";
 export function VotePage() {
   const [said, setSaid] = useState("");
   const [opened, setOpened] = useState<OpenedVote>();
-  const voters = opened?.poll.counting === "业主" ? "业主" : "居民";
+  const voters = opened?.voter.weight.area ? "业主" : "居民"; // only owners vote with an area
   return (
     <Frame name={opened ? `${opened.poll.estate}${voters}表决` : "共治 · 表决"}>
       {/* It stands here before it has anything to say: a region that comes with its text is not read out. */}

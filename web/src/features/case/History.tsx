@@ -7,7 +7,7 @@ import { ChangedValues } from "../../components/ChangedValues";
 import { Loaded } from "../../components/Loaded";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
-import { clockTime, dayOf, longMoment, shortDay } from "../../lib/dates";
+import { clockTime, dayOf, longMoment, plainDay } from "../../lib/dates";
 import { isSystem } from "../../lib/names";
 import { useCaseGraph } from "../flow/api";
 import { briefOf, findReplaced, isMain, type Line, linesOf, payloadOf, stagesOf, textOf } from "./lines";
@@ -117,7 +117,7 @@ export function History({ detail, step, part, onEveryStep }: Props) {
 }
 
 function Item({ event, timed, children }: { event: EventView; timed?: boolean; children: ReactNode }) {
-  const day = shortDay(dayOf(event.at)).replace(/（.*）/, "");
+  const day = plainDay(dayOf(event.at));
   return (
     <li className={isMain(event) ? "event" : "event muted"}>
       <time className="num" dateTime={event.at} title={longMoment(event.at)}>

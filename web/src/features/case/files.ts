@@ -2,8 +2,8 @@ import type { Schemas } from "../../api/types";
 
 type Part = Schemas["ArchivePart"];
 
-/** A file of the archive, or a link to a page, with the title of its part. */
-export type Paper = Part["papers"][number] & { part: string };
+/** A file of the archive, or a link to a page. */
+export type Paper = Part["papers"][number];
 
 /**
  * Divides the archive of a case into its own papers and those of its child cases. It leaves out what the page shows elsewhere: the
@@ -15,11 +15,11 @@ export function dividePapers(parts: Part[], number: string, children: string[]):
     const isOwnDocument = pathname.includes("/documents/") && searchParams.get("case") === number;
     return isOwnDocument || pathname.startsWith("/notices/") || pathname.startsWith("/cases/");
   };
-  const papers = parts
-    .flatMap(({ title, papers }) => papers.map((paper) => ({ ...paper, part: title })))
-    .filter((paper) => !isElsewhere(paper));
-  const isOfChild = (paper: Paper) => children.some((child) => paper.part.endsWith(child));
-  return { own: papers.filter((paper) => !isOfChild(paper)), inChildren: papers.filter(isOfChild) };
+  // The part of a child case has the link to its page.
+  const isOfChild = (part: Part) =>
+    part.papers.some(({ link }) => children.some((child) => link === `/cases/${encodeURIComponent(child)}`));
+  const papersOf = (some: Part[]) => some.flatMap((part) => part.papers).filter((paper) => !isElsewhere(paper));
+  return { own: papersOf(parts.filter((part) => !isOfChild(part))), inChildren: papersOf(parts.filter(isOfChild)) };
 }
 
 /** Chooses the groups of files that are open at first: in their order, those that still fit into a page. `sizes` are their rows. */

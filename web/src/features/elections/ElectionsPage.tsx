@@ -5,7 +5,7 @@ import type { ElectionPart, ElectionRow } from "../../api/types";
 import { ListPage } from "../../components/ListPage";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
-import { shortDay } from "../../lib/dates";
+import { plainDay, shortDay } from "../../lib/dates";
 import { nextOf } from "../../lib/dayMarks";
 import { compact } from "../../lib/filters";
 import { useElections, workbookLink } from "./api";
@@ -85,7 +85,7 @@ const partWords: Partial<Record<ElectionPart["state"], string>> = {
 
 /** A day of another year has its year on a line of its own: a part is too narrow for both. */
 function dayLines(part: ElectionPart): string[] {
-  const text = partWords[part.state] ?? shortDay(part.day).replace(/（.*/, "");
+  const text = partWords[part.state] ?? plainDay(part.day);
   return text.replace("年", "年\n").split("\n");
 }
 

@@ -1,17 +1,14 @@
 // Turns the server's graph of a case or of a procedure into what the picture draws.
 import type { components } from "../../api/schema";
 import type { Forecast } from "../../api/types";
-import { shortDay } from "../../lib/dates";
+import { plainDay } from "../../lib/dates";
 import type { Graph, Phase, Step } from "./types";
 
 export type ServerGraph = components["schemas"]["ProcedureGraph"];
 export type ServerStep = ServerGraph["steps"][number];
 
 /** Formats a day for the little room in a step: 9月15日, and in another year 2028年1月. */
-const briefDay = (day?: string) =>
-  shortDay(day)
-    .replace(/（.*/, "")
-    .replace(/(年\d+月).*/, "$1");
+const narrowDay = (day?: string) => plainDay(day).replace(/(年\d+月).*/, "$1");
 
 /** Returns the graph to draw. A forecast gives the steps ahead their expected days. */
 export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
@@ -47,11 +44,11 @@ function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phas
   const phase = { id: name, title: name };
   switch (state) {
     case "done":
-      return { ...phase, state: "done", note: `${briefDay(to)}完成` };
+      return { ...phase, state: "done", note: `${narrowDay(to)}完成` };
     case "current":
-      return { ...phase, state: "now", note: `${briefDay(from)}起` };
+      return { ...phase, state: "now", note: `${narrowDay(from)}起` };
     case "stopped":
-      return { ...phase, note: `${briefDay(to)}结束` };
+      return { ...phase, note: `${narrowDay(to)}结束` };
     default:
       return phase;
   }
@@ -69,14 +66,14 @@ function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
   }
   switch (mark?.state) {
     case "done":
-      return mark.by ?? briefDay(mark.day);
+      return mark.by ?? narrowDay(mark.day);
     case "current":
-      return mark.day ? `${shortDay(mark.day).replace(/（.*/, "")}截止` : "进行中";
+      return mark.day ? `${plainDay(mark.day)}截止` : "进行中";
     case "stopped":
       return "没有办完";
     default: {
       const day = expectedDay(step, forecast);
-      return day ? `预计${briefDay(day)}` : (when ?? who);
+      return day ? `预计${narrowDay(day)}` : (when ?? who);
     }
   }
 }

@@ -26,6 +26,3 @@ export function labelled(filing: Filing, files: Attachment[]): Attachment[] {
     return { ...f, name: form.includes(f.id) ? name : `（已替换）${name}` };
   });
 }
-
-/** Whether PaperFiles shows a file. */
-export const isInField = (filing: Filing, f: Attachment) => idsOf(filing, f.field ?? "").includes(f.id);

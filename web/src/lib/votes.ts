@@ -3,12 +3,6 @@
 
 import type { Labels, Schemas } from "../api/types";
 
-interface Ratio {
-  num: number;
-  den: number;
-  strict: boolean;
-}
-
 export const choiceLabels: Labels<Schemas["VoteInput"]["choice"]> = { yes: "同意", no: "不同意", abstain: "弃权" };
 export const channelLabels: Labels<Schemas["ChannelCount"]["channel"]> = { web: "网上", paper: "纸质", door: "入户" };
 export const pollKindLabels: Record<string, string> = {
@@ -85,11 +79,6 @@ export function percentFloor(part: number, whole: number): string {
   }
   const points = (BigInt(part) * BigInt(10_000)) / BigInt(whole);
   return `${points / BigInt(100)}.${String(points % BigInt(100)).padStart(2, "0")}%`;
-}
-
-/** Formats a threshold: 2/3 以上, 超过 1/2. */
-export function formatRatio(r: Ratio): string {
-  return r.strict ? `超过 ${r.num}/${r.den}` : `${r.num}/${r.den} 以上`;
 }
 
 /**

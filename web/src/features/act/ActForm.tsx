@@ -196,6 +196,8 @@ export function ActForm({
   const informs = atStage && (defined || !hasForm);
   // The opinion can be begun before the answer is chosen.
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
+  const labelOf = (offer: ActionOffer) =>
+    preparing ? `交${task?.holder.role_name}签发` : (offer.button ?? offer.label);
   const form = corrects && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
       <CorrectionForm
@@ -349,11 +351,7 @@ export function ActForm({
             loading={act.isPending}
             disabled={uploading || isUnread}
           >
-            {chosen
-              ? preparing
-                ? `交${task?.holder.role_name}签发`
-                : (chosen.button ?? chosen.label)
-              : "请先选择办理结果"}
+            {chosen ? labelOf(chosen) : "请先选择办理结果"}
             {task?.for ? ` · 代 ${task.for}` : ""}
           </Button>
         </div>

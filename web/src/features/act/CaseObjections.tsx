@@ -19,8 +19,21 @@ interface Place {
 
 /** The objections to the notices of a defined procedure: on the case page, and in the task that replies to them. */
 export function CaseObjections({ detail, ...place }: Place & { detail: CaseDetail }) {
-  const takes = !detail.procedure.board && detail.notices.some((n) => n.objections && n.public_page);
-  return takes ? <Objections number={detail.case.number} {...place} /> : null;
+  return lastObjectionDay(detail) ? <Objections number={detail.case.number} {...place} /> : null;
+}
+
+/** The last day for objections to the latest notice that takes any. Undefined if there is none, or a feature takes them. */
+export function lastObjectionDay({ procedure, notices }: CaseDetail): string | undefined {
+  return procedure.board ? undefined : notices.filter((n) => n.objections && n.public_page).at(-1)?.objections;
+}
+
+/** The objections to the notices of a case. */
+export function useObjections(number: string, enabled = true) {
+  return useQuery({
+    queryKey: keys.case(number, "objections"),
+    enabled,
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/objections", { params: { path: { number } } })),
+  });
 }
 
 function itemOf(o: components["schemas"]["CaseObjection"]): ObjectionItem {
@@ -39,10 +52,7 @@ function Objections({ number, inTask, repeated }: Place & { number: string }) {
   const key = useIdempotencyKey();
   const [code, setCode] = useState<string>();
   const path = { number };
-  const query = useQuery({
-    queryKey: keys.case(number, "objections"),
-    queryFn: () => data(api.GET("/api/v1/cases/{number}/objections", { params: { path } })),
-  });
+  const query = useObjections(number);
   if (!query.data) {
     return query.error && <Alert type="warning" showIcon title={`异议没有打开：${errorMessage(query.error)}`} />;
   }

@@ -1,12 +1,9 @@
-import { useQuery } from "@tanstack/react-query";
-import { api, data } from "../../api/client";
-import { keys } from "../../api/keys";
 import type { CaseDetail } from "../../api/types";
 import type { CaseProps } from "../../app/feature";
 import { Slot } from "../../app/Slot";
 import { Fold } from "../../components/Fold";
 import { shortDay } from "../../lib/dates";
-import { CaseObjections } from "../act/CaseObjections";
+import { CaseObjections, lastObjectionDay, useObjections } from "../act/CaseObjections";
 import { useCorrections } from "../correct/api";
 import { PendingCorrection } from "../correct/PendingCorrection";
 import { SimilarCases } from "../lists/SimilarCases";
@@ -51,13 +48,8 @@ function Correction({ detail }: CaseProps) {
 
 /** The objections to the notices of a defined procedure, counted. */
 function Objections({ detail }: CaseProps) {
-  const { number } = detail.case;
-  const last = detail.notices.filter((n) => n.objections && n.public_page).at(-1);
-  const { data: found } = useQuery({
-    queryKey: keys.case(number, "objections"),
-    enabled: !detail.procedure.board && Boolean(last),
-    queryFn: () => data(api.GET("/api/v1/cases/{number}/objections", { params: { path: { number } } })),
-  });
+  const lastDay = lastObjectionDay(detail);
+  const found = useObjections(detail.case.number, Boolean(lastDay)).data;
   const items = found?.items ?? [];
   if (items.length === 0 && !found?.notice) {
     return null;
@@ -66,7 +58,7 @@ function Objections({ detail }: CaseProps) {
     items.length > 0 ? `${items.length} 条` : "还没有",
     items.some((o) => !o.answered) && `${items.filter((o) => !o.answered).length} 条没有答复`,
     items.some((o) => o.upheld) && `${items.filter((o) => o.upheld).length} 条成立`,
-    found?.notice && `${shortDay(last?.objections)}前可以提出、登记`,
+    found?.notice && `${shortDay(lastDay)}前可以提出、登记`,
   ];
   return (
     <Fold title="公示的异议" summary={counts.filter(Boolean).join("，")}>

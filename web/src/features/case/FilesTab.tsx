@@ -56,7 +56,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
   const named = groups.map((group) => group.key === part);
   const open = named.includes(true) ? named : chooseOpenGroups(groups.map((group) => group.names.length));
   return (
-    <div className="case-details case-files">
+    <div className="case-details">
       <Loaded query={documents.data ? archive : documents} rows={6}>
         {() =>
           groups.map(({ key, title, names, rows }, i) => (

@@ -10,7 +10,7 @@ import { useEvents } from "../../components/useCase";
 import { clockTime, dayOf, longMoment, plainDay } from "../../lib/dates";
 import { isSystem } from "../../lib/names";
 import { useCaseGraph } from "../flow/api";
-import { briefOf, findReplaced, isMain, type Line, linesOf, payloadOf, stagesOf, textOf } from "./lines";
+import { findReplaced, isMain, type Line, linesOf, payloadOf, shortTextOf, stagesOf, textOf } from "./lines";
 
 const recent = 5;
 
@@ -40,7 +40,7 @@ export function RecentHistory({ detail }: CaseProps) {
               .map((line) => (
                 <Item key={line.event.seq} event={line.event}>
                   <p>
-                    <Words line={line} text={briefOf(line)} detail={detail} replaced={replaced} />
+                    <Words line={line} text={shortTextOf(line)} detail={detail} replaced={replaced} />
                   </p>
                 </Item>
               ))}

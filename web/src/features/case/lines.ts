@@ -188,7 +188,7 @@ export function textOf({ event, count }: Line): string {
 }
 
 /** A line in few words: who did what. The titles of its notices follow. */
-export function briefOf(line: Line): string {
+export function shortTextOf(line: Line): string {
   const { actor, type } = line.event;
   const p = payloadOf(line.event);
   if (line.notices.length > 0 && type === "task.answered") {

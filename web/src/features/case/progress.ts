@@ -1,15 +1,14 @@
 import type { Schemas } from "../../api/types";
 import { shortDay } from "../../lib/dates";
+import type { ServerGraph, ServerStep } from "../flow/fromServer";
 
-type Graph = Schemas["ProcedureGraph"];
-type Step = Graph["steps"][number];
 type Day = Schemas["CaseDays"]["line"][number];
 
 /** Whether a step lies on the way that a case takes when all goes well. */
-const isUsual = (s: Step) => !s.optional && !s.exception && s.kind !== "end";
+const isUsual = (s: ServerStep) => !s.optional && !s.exception && s.kind !== "end";
 
 /** The share of a phase that lies behind the case, from 0 to 1. A step that is under way counts half. */
-export function shareDone(graph: Graph, phase: Graph["phases"][number]): number {
+export function shareDone(graph: ServerGraph, phase: ServerGraph["phases"][number]): number {
   if (phase.state !== "current") {
     return phase.state === "done" ? 1 : 0;
   }
@@ -19,7 +18,7 @@ export function shareDone(graph: Graph, phase: Graph["phases"][number]): number 
 }
 
 /** The next steps that somebody has to take, each with its planned day, or else with the post that takes it. */
-export function nextSteps(graph: Graph, days: Day[]): { id: string; title: string; note: string }[] {
+export function nextSteps(graph: ServerGraph, days: Day[]): { id: string; title: string; note: string }[] {
   const reached = graph.steps.map((s) => isUsual(s) && s.mark?.state !== "ahead").lastIndexOf(true);
   const steps = graph.steps
     .slice(reached + 1)

@@ -5,15 +5,9 @@ import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
 import { useCaseGraph, useForecast } from "./api";
 import { CaseTimes, TimeLinks } from "./CaseTimes";
-import { FlowPicture } from "./FlowPicture";
+import { FlowPicture, type Selection } from "./FlowPicture";
 import { type ServerGraph, toPicture } from "./fromServer";
 import { StepPanel } from "./StepPanel";
-
-interface Selection {
-  /** The id of the selected step. */
-  selected?: string;
-  onSelect: (step: string | undefined) => void;
-}
 
 /** Draws the path of a case. Below it stands the selected step, or the days, the deadlines or the forecast of the whole case. */
 export default function CaseFlow({ number, ...selection }: Selection & { number: string }) {

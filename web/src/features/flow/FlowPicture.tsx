@@ -8,7 +8,8 @@ import { listText, narrowWidth, type PlacedPhase } from "./place";
 import type { Graph, Step } from "./types";
 import "./flow.css";
 
-interface Selection {
+/** Which step of a picture is selected. */
+export interface Selection {
   /** The id of the selected step. */
   selected?: string;
   /** A click on the selected step reports undefined. */

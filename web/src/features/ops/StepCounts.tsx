@@ -14,13 +14,14 @@ import { compact } from "../../lib/filters";
 import { Below } from "../flow/Below";
 import { FlowPicture } from "../flow/FlowPicture";
 import { toPicture } from "../flow/fromServer";
+import { useProcedures } from "../launch/api";
 
 /** Shows how many open and late cases stand on each step of a procedure, and lists those of the selected step. */
 export default function StepCounts() {
   const [search, set] = useFilters();
   const kind = search.get("flow") ?? "";
   const selected = search.get("step") ?? undefined;
-  const procedures = useQuery({ queryKey: keys.procedures, queryFn: () => data(api.GET("/api/v1/procedures")) });
+  const procedures = useProcedures();
   const graph = useQuery({
     queryKey: keys.cases({ graph: kind }),
     queryFn: () => data(api.GET("/api/v1/procedures/{kind}/graph", { params: { path: { kind } } })),

@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import type { CaseProps } from "../../app/feature";
 import { Todo } from "../../components/Todo";
 import { usePlacements } from "./notices/api";
-import { hasPlacements } from "./notices/kinds";
+import { hasPlacements, lacksPlacement } from "./notices/kinds";
 import { UnfiledLetters } from "./suppliers/Letters";
 
 /** What the buyer has to do in a purchase beside its tasks: register the contract, and say where the notices appeared. */
@@ -28,7 +28,7 @@ export default function CaseTodos({ detail }: CaseProps) {
 
 function LackingPlacements({ number }: { number: string }) {
   const { data } = usePlacements(number);
-  const lacking = data?.may ? data.notices.filter((n) => n.required && !n.current) : [];
+  const lacking = data?.may ? data.notices.filter(lacksPlacement) : [];
   if (lacking.length === 0) {
     return null;
   }

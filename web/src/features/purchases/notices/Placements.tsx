@@ -8,6 +8,7 @@ import { withBase } from "../../../lib/base";
 import { copied } from "../../../lib/clipboard";
 import { longDay, moment } from "../../../lib/dates";
 import { usePlacements } from "./api";
+import { lacksPlacement } from "./kinds";
 import { NoAddressAlert } from "./NoAddressAlert";
 import { PlacementForm } from "./PlacementForm";
 import "./placements.css";
@@ -21,7 +22,7 @@ export default function Placements({ detail }: CaseProps) {
   if (!data || data.notices.length === 0) {
     return null;
   }
-  const lacking = data.notices.filter((n) => n.required && !n.current).length;
+  const lacking = data.notices.filter(lacksPlacement).length;
   const placed = data.notices.filter((n) => n.current).length;
   const summary = `已登记 ${placed} 份${lacking > 0 ? `，${lacking} 份还没有登记` : ""}`;
   return (

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 	chart "gongzhi/procedure/graph"
@@ -15,12 +16,38 @@ const stepAuto = "auto"
 // Flowchart returns the graph of the definition, without the lines that need nobody.
 func (d *Definition) Flowchart() *procedure.Graph {
 	g := d.graphOfLines()
+	usual := d.findUsualSteps(g)
 	chart.Remove(g, func(s procedure.GraphStep) bool { return s.Kind == stepAuto })
 	chart.SortByFlow(g)
 	for i, s := range g.Steps {
-		g.Steps[i].Exception = isException(g, s)
+		g.Steps[i].Exception = !s.Optional && !usual[s.ID] || isException(g, s)
 	}
 	return g
+}
+
+// findUsualSteps returns the steps that a case can reach if every stage gives its first answer, or one that goes on to the next line.
+func (d *Definition) findUsualSteps(g *procedure.Graph) map[string]bool {
+	isUsual := func(e procedure.GraphEdge) bool {
+		stage := d.Stage(e.From)
+		if stage == nil || len(e.Answers) == 0 || e.Passes {
+			return true
+		}
+		return slices.ContainsFunc(stage.Answers, func(a Answer) bool {
+			return slices.Contains(e.Answers, a.Answer) && (a.Then == "" || a.Then == Onward || a.Answer == stage.Answers[0].Answer)
+		})
+	}
+	usual := map[string]bool{}
+	var visit func(id string)
+	visit = func(id string) {
+		usual[id] = true
+		for _, e := range g.Edges {
+			if e.From == id && !usual[e.To] && isUsual(e) {
+				visit(e.To)
+			}
+		}
+	}
+	visit("")
+	return usual
 }
 
 // isException reports whether a step is an end without success, or leads only back and to such ends.
@@ -82,7 +109,7 @@ func (c *graphBuilder) addLine(l Line, next string) {
 	onward := procedure.GraphEdge{From: l.Name, To: next}
 	// branch adds the edge that a line which needs nobody takes if its condition holds.
 	branch := func(to string) {
-		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: to, Label: c.d.describeTests(l.When), Passes: true, Applies: step.Applies})
+		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: to, Label: c.d.labelTests(l.When), Passes: true, Applies: step.Applies})
 	}
 	switch {
 	case l.Ask != nil:
@@ -115,6 +142,20 @@ func (c *graphBuilder) addLine(l Line, next string) {
 		c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: failed.Name, Kind: procedure.StepTask, Title: failed.Title, Phase: c.phase,
 			Optional: true, Stages: []string{failed.Name}, Line: l.Name})
 	}
+}
+
+// labelTests returns a condition as the label of an edge. A test of what a stage has answered is named by the answers alone.
+func (d *Definition) labelTests(tests []Test) string {
+	if len(tests) != 1 || tests[0].Not || d.Stage(tests[0].Of) == nil {
+		return d.describeTests(tests)
+	}
+	var said []string
+	for _, a := range d.Stage(tests[0].Of).Answers {
+		if slices.Contains(tests[0].Is, string(a.Answer)) && !slices.Contains(said, a.summary()) {
+			said = append(said, a.summary())
+		}
+	}
+	return cmp.Or(strings.Join(said, "、"), d.describeTests(tests))
 }
 
 // addBypass adds the edge that a case takes if the condition of a line does not hold.

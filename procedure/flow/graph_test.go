@@ -2,6 +2,7 @@ package flow
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -43,4 +44,17 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 		"report//done", "check//no"}, steps)
 	require.ElementsMatch(t, []string{">check", "check>no", "check>quick", "check>left", "check>right", "left>monthly", "right>monthly",
 		"quick>monthly", "monthly>report", "report<monthly", "report>done"}, edges)
+}
+
+func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
+	g := Template("report").Flowchart()
+	var exceptions []string
+	for _, s := range g.Steps {
+		if s.Exception {
+			exceptions = append(exceptions, s.ID)
+		}
+	}
+	require.ElementsMatch(t, []string{"ruling", "extension", "holding", "street_review", "review", "refused"}, exceptions)
+	i := slices.IndexFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "holding" && e.To == "review" })
+	require.Equal(t, "已派单", g.Edges[i].Label)
 }

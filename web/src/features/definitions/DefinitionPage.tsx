@@ -47,6 +47,11 @@ function useGoingTo() {
       if (words) {
         words.select();
       }
+      // Below the picture only the beginning of a line is brought onto the screen, so that the picture stays in sight.
+      if (!to?.typing && place?.closest(".def-order")) {
+        place.firstElementChild?.scrollIntoView({ block: "nearest" });
+        return;
+      }
       // Of what is higher than the room below the bars, the beginning is shown.
       place?.scrollIntoView({ block: place.offsetHeight > window.innerHeight - 190 ? "start" : "nearest" });
     });

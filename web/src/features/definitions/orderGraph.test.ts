@@ -46,6 +46,18 @@ describe("the graph of a draft", () => {
     ]);
   });
 
+  it("draws a jump as arrows, and lists it", () => {
+    const when = [{ of: "urgent", is: ["yes"] }];
+    const jumps: Line[] = [
+      { name: "skip", when, go: "done" },
+      { name: "never", when, go: "check" },
+    ];
+    const d = draft(ask("check"), ...jumps, ask("decide"), { name: "on", go: "done" }, done);
+    expect(edgesOf(d)).toEqual([`${start} to check`, "check to decide", "check to done", "decide to done"]);
+    expect(graphOf(d, []).steps.flatMap((s) => (s.optional ? s.id : []))).toEqual(["skip", "never", "on"]);
+    expect(edgesOf(draft({ name: "circle", go: "circle" }))).toEqual([]);
+  });
+
   it("shows where an order without an ending stops", () => {
     expect(edgesOf(draft())).toEqual([`${start} to ${unfinished}`]);
     expect(graphOf(draft(ask("check")), []).steps.at(-1)?.id).toBe(unfinished);

@@ -1,4 +1,6 @@
-// The order of a draft as a graph. Unlike the graph of a published procedure, it has every line as a step, also while the draft has flaws.
+// The order of a draft as a graph. Unlike the graph of a published procedure, it has every line, also while the draft has flaws.
+// A jump is drawn as arrows, and listed below its phase.
+import { isSameValue } from "../../lib/form";
 import type { Edge, Graph, Step } from "../flow/types";
 import { endings, titleOf } from "./labels";
 import { laneName, listsOf, type Placed, placeOf, placesOf, type Spot } from "./order";
@@ -7,9 +9,6 @@ import type { Definition, Line, Post } from "./types";
 /** The ids of the two steps that are no lines: the filing, and the place where an order without an ending stops. */
 export const start = "@start";
 export const unfinished = "@unfinished";
-
-/** A stage without a phase begins a new column after so many steps. */
-const longestPhase = 6;
 
 /** A place where a line can be inserted, with the label of its button. */
 export interface Gap {
@@ -37,7 +36,8 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
     usual: true,
     gap: { spot: { index: 0 }, label: "在最前面加一步" },
   };
-  const ways = [first, ...places.flatMap((p) => waysFrom(p, places))];
+  const direct = [first, ...places.filter((p) => !p.line.go).flatMap((p) => waysFrom(p, places))];
+  const ways = direct.flatMap((way) => followJumps(way, places, []));
   const usual = new Set([start]);
   for (const id of usual) {
     for (const way of ways.filter((w) => w.from === id && w.usual)) {
@@ -49,20 +49,23 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
   let phase = segmentOf(places) ?? "办理";
   const steps: Step[] = [{ id: start, phase, title: "发起", note: starters }];
   for (const p of places) {
-    const { ask, open, end, when } = p.line;
+    const { ask, open, end, when, go } = p.line;
     const segment = segmentOf(places.filter((inner) => inner === p || inner.within.includes(p)));
-    const isFull = steps.filter((s) => s.phase === phase && !s.aside).length >= longestPhase;
     if (usual.has(p.name)) {
-      phase = segment ?? (isFull && ask && !p.parent ? `第 ${p.no} 步起` : phase);
+      phase = segment ?? phase;
     }
     const note = [when?.length && "有条件", ask?.system ?? postName((ask ?? open)?.who?.role)];
+    const source = steps.find((s) => ways.some((way) => way.from === s.id && way.to === p.name));
+    // A detour stands in its own phase, or else near the first line that leads to it. A jump is listed in the phase of its target.
+    const near = steps.find((s) => s.id === go) ?? source;
     steps.push({
       id: p.name,
-      phase: usual.has(p.name) ? phase : (phaseOfDetour(p, segment, ways, steps) ?? phase),
+      phase: usual.has(p.name) ? phase : (segment ?? near?.phase ?? phase),
       title: `${p.no} ${shortTitleOf(d, p.line)}`,
       note: note.filter(Boolean).join("，"),
       end: Boolean(end),
-      aside: !usual.has(p.name),
+      aside: !go && !usual.has(p.name),
+      optional: Boolean(go),
     });
   }
   if (ways.some((way) => way.to === unfinished)) {
@@ -73,35 +76,56 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
     const index = steps.findIndex((s) => s.id === id);
     return titles.indexOf(steps[index]?.phase ?? "") * steps.length + index;
   };
+  /** Returns the step of the usual way at which the detour to a step begins. */
+  const originOf = (id: string): string => {
+    const before = steps.slice(
+      0,
+      steps.findIndex((s) => s.id === id),
+    );
+    const source = before.find((s) => ways.some((way) => way.from === s.id && way.to === id));
+    return usual.has(id) || !source ? id : originOf(source.id);
+  };
+  // A detour leads back only if it rejoins the usual way no further on than it has left it.
+  const leadsBack = (from: string, to: string) =>
+    from !== to && positionOf(to) <= positionOf(usual.has(to) ? originOf(from) : from);
   return {
     phases: titles.map((title) => ({ id: title, title })),
     steps,
+    listLead: "跳转",
     edges: ways.map(({ from, to, label, gap }) => ({
       from,
       to,
       label,
-      back: positionOf(to) < positionOf(from) && !steps.some((s) => s.id === to && s.end),
+      back: leadsBack(from, to) && !steps.some((s) => s.id === to && s.end),
       insert: gap && onInsert && { label: gap.label, onClick: () => onInsert(gap) },
     })),
   };
 }
 
-/** A detour of several lines is a column of its own. A single line stands in its phase, or near the first line that leads to it. */
-function phaseOfDetour(p: Placed, segment: string | undefined, ways: Way[], before: Step[]): string | undefined {
-  const leadsHere = (step: Step, way: Way) => way.from === step.id && way.to === p.name;
-  const above = before.find((s) => s.aside && ways.some((way) => way.gap && leadsHere(s, way)));
-  const below = p.list[p.index + 1];
-  if (!above && !stops(p.line) && below && !below.end) {
-    return `第 ${p.no} 步起`;
+/** Continues a way that leads to a jump to the lines at which a case arrives. `passed` are the jumps that it has come through. */
+function followJumps(way: Way, places: Placed[], passed: Placed[]): Way[] {
+  const jump = places.find((p) => p.name === way.to);
+  if (!jump?.line.go) {
+    return [way];
   }
-  const source = above ?? before.find((s) => ways.some((way) => leadsHere(s, way)));
-  return source?.aside ? source.phase : (segment ?? source?.phase);
+  if (passed.includes(jump)) {
+    return [];
+  }
+  const { go, when } = jump.line;
+  const follow = (onward: Way) => followJumps(onward, places, [...passed, jump]);
+  if (!when?.length) {
+    return follow({ ...way, to: go });
+  }
+  // A condition that has just failed fails again.
+  const hasFailed = passed.some((p) => way.to !== p.line.go && isSameValue(p.line.when, when));
+  const taken = hasFailed ? [] : follow({ from: way.from, to: go, label: way.label || "符合条件" });
+  return [...follow({ ...way, to: nextOf(jump) }), ...taken];
 }
 
 function shortTitleOf(d: Definition, line: Line): string {
   const target = placeOf(d, line.go);
   if (line.go && target) {
-    return `转到第 ${target.no} 步`;
+    return `${line.when?.length ? "按条件" : ""}到「${titleOf(d, target.line)}」`;
   }
   return line.end ? endings[line.end.state] : titleOf(d, line);
 }
@@ -109,9 +133,9 @@ function shortTitleOf(d: Definition, line: Line): string {
 const segmentOf = (places: Placed[]) => places.find((p) => p.line.ask?.segment)?.line.ask?.segment;
 
 /** Reports whether no case goes from a line to the one below it. */
-function stops({ ask, end, go, when }: Line): boolean {
+function stops({ ask, end, when }: Line): boolean {
   const leavesByAnswer = ask && ask.answers.length > 0 && ask.answers.every((a) => a.then) && ask.silence !== "next";
-  return Boolean(end || go || leavesByAnswer) && !when?.length;
+  return Boolean(end || leavesByAnswer) && !when?.length;
 }
 
 /** Returns the line below p, or else the one below the nearest line around p. */
@@ -122,7 +146,7 @@ function nextOf(p: Placed): string {
 
 function waysFrom(p: Placed, places: Placed[]): Way[] {
   const { line, name: from } = p;
-  const { ask, go, end, when } = line;
+  const { ask, end } = line;
   const next = nextOf(p);
   const lists = listsOf(line);
   const ways = lists.map((list, lane): Way => {
@@ -131,11 +155,8 @@ function waysFrom(p: Placed, places: Placed[]): Way[] {
     return { from, to: list[0]?.name ?? next, label, usual: true, gap };
   });
   if (lists.length === 0 && !stops(line)) {
-    const label = go || end ? "不符合" : ask?.answers[0]?.then && ask.answers.find((a) => !a.then)?.label;
+    const label = end ? "不符合" : ask?.answers[0]?.then && ask.answers.find((a) => !a.then)?.label;
     ways.push({ from, to: next, label, usual: true, gap: gapAfter(p) });
-  }
-  if (go) {
-    ways.push({ from, to: go, label: when?.length ? "符合" : undefined, usual: !when?.length });
   }
   for (const [i, { then, said, label }] of (ask?.answers ?? []).entries()) {
     const senders = places.filter((q) => q.line.ask?.answers.some((a) => a.then === from)).map((q) => q.name);

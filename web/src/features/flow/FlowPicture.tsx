@@ -3,7 +3,7 @@ import { Checkbox } from "antd";
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { Box } from "./geometry";
 import { Lines } from "./Lines";
-import { furtherEdges, type Line, layOut } from "./layout";
+import { type Line, layOut } from "./layout";
 import { listText, narrowWidth, type PlacedPhase } from "./place";
 import type { Graph, Step } from "./types";
 import "./flow.css";
@@ -39,13 +39,11 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
     [graph, width],
   );
   const [complete, setComplete] = useState(false);
-  const further = useMemo(() => furtherEdges(graph), [graph]);
-  const focus = further.length > 0 ? selected : undefined;
   const layout = useMemo(() => {
     const folded = foldable.filter((id) => !unfolded.includes(id));
-    const edges = graph.edges.filter((e) => complete || e.from === focus || !further.includes(e));
-    return width > 0 ? layOut(graph, width, { folded, edges }) : undefined;
-  }, [graph, width, foldable, unfolded, complete, further, focus]);
+    return width > 0 ? layOut(graph, width, { folded, isWanted: (e) => complete || e.from === selected }) : undefined;
+  }, [graph, width, foldable, unfolded, complete, selected]);
+  const further = layout?.further ?? [];
   const toggle = (id: string) =>
     setUnfolded(unfolded.includes(id) ? unfolded.filter((u) => u !== id) : [...unfolded, id]);
   return (
@@ -59,6 +57,7 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
               key={id}
               placed={placed}
               lines={layout.lines}
+              listLead={graph.listLead ?? "需要时"}
               fold={fold}
               selected={selected}
               onSelect={onSelect}
@@ -114,11 +113,12 @@ function useFocusReturn(frame: RefObject<HTMLElement | null>, selected?: string)
 interface PhaseProps extends Selection {
   placed: PlacedPhase;
   lines: Line[];
+  listLead: string;
   /** It is set if the phase can be folded. */
   fold?: { open: boolean; toggle: () => void };
 }
 
-function PhaseView({ placed, lines, fold, selected, onSelect }: PhaseProps) {
+function PhaseView({ placed, lines, listLead, fold, selected, onSelect }: PhaseProps) {
   const { phase, box, head, blocks, steps, optional } = placed;
   const heading = (
     <>
@@ -180,7 +180,7 @@ function PhaseView({ placed, lines, fold, selected, onSelect }: PhaseProps) {
       ))}
       {optional && (
         <p className="flow-optional" style={styleOf(optional.box)}>
-          <span>需要时：</span>
+          <span>{listLead}：</span>
           {optional.steps.map((step) => (
             <button key={step.id} type="button" {...pressable(step)}>
               {listText(step)}

@@ -128,7 +128,7 @@ describe("a crowded picture", () => {
   const ids = Array.from({ length: 12 }, (_, i) => `s${i}`);
   const onward = ids.slice(1).map((to, i): Edge => ({ from: `s${i}`, to }));
   const returns = ids.slice(1).map((from): Edge => ({ from, to: "s0", back: true, taken: from === "s3" }));
-  const leftOut = (edges: Edge[]) => furtherEdges({ phases: [], steps: [], edges }).map((e) => e.from);
+  const leftOut = (edges: Edge[]) => furtherEdges({ phases: [], steps: [], edges }, () => 0).map((e) => e.from);
 
   it("leaves out returns, but not one that was taken or is the only way out of a step", () => {
     expect(leftOut([...onward, ...returns])).toEqual(["s1", "s2", "s4", "s5", "s6", "s7", "s8", "s9", "s10"]);
@@ -136,5 +136,25 @@ describe("a crowded picture", () => {
 
   it("is not one with a few returns", () => {
     expect(leftOut([...onward, ...returns.slice(0, 5)])).toEqual([]);
+  });
+});
+
+describe("a long phase", () => {
+  const step = (id: string, aside = false): Step => ({ id, phase: "work", title: "环节", aside });
+  const chain = (...ids: string[]) => ids.slice(1).map((to, i): Edge => ({ from: ids[i] ?? "", to }));
+  const graph: Graph = {
+    phases: [{ id: "work", title: "办理" }],
+    steps: [...[..."abcdef"].map((id) => step(id)), ...[..."xyz"].map((id) => step(id, true))],
+    edges: [...chain(..."abcdef"), ...chain(..."exyz")],
+  };
+  const columnsAt = (width: number) => {
+    const steps = boxesOf(layOut(graph, width));
+    const lefts = [...new Set(steps.map((s) => s.box.x))].sort((a, b) => a - b);
+    return lefts.map((x) => steps.flatMap((s) => (s.box.x === x ? s.step.id : [])).join(""));
+  };
+
+  it("goes on in a further column where there is room, and a long detour has its own", () => {
+    expect(columnsAt(1054)).toEqual(["abc", "def", "xyz"]);
+    expect(columnsAt(360)).toEqual(["abcdef", "xyz"]);
   });
 });

@@ -19,6 +19,8 @@ export interface Line {
 
 export interface Layout extends Placement {
   lines: Line[];
+  /** The edges that are left out unless they are asked for. */
+  further: Edge[];
 }
 
 /** A line before it is drawn. `within` is the frame of the parallel group in which it runs. */
@@ -33,13 +35,15 @@ interface Link {
 interface Options {
   /** The phases that show only their heading. */
   folded?: string[];
-  /** The edges to draw, if not all. The steps stand where all edges put them. */
-  edges?: Edge[];
+  /** Reports whether an edge that a crowded picture leaves out is drawn. Without it, all are. */
+  isWanted?: (edge: Edge) => boolean;
 }
 
 /** Lays out a graph within a width. */
-export function layOut(graph: Graph, width: number, { folded = [], edges = graph.edges }: Options = {}): Layout {
+export function layOut(graph: Graph, width: number, { folded = [], isWanted = () => true }: Options = {}): Layout {
   const placement = placePhases(graph, width, folded);
+  const further = furtherEdges(graph, (edge) => measureEdge(edge, placement));
+  const edges = graph.edges.filter((e) => !further.includes(e) || isWanted(e));
   const boxes = placement.phases.flatMap((p) => [
     p.head,
     ...p.blocks.map((block) => block.box),
@@ -73,7 +77,7 @@ export function layOut(graph: Graph, width: number, { folded = [], edges = graph
   for (const { line, points } of routes) {
     marks.addLabel(line, points, true);
   }
-  return { ...placement, lines: routes.map((route) => route.line) };
+  return { ...placement, further, lines: routes.map((route) => route.line) };
 }
 
 /** A picture is crowded if it has more edges than this beside those that it always keeps. */
@@ -81,20 +85,38 @@ const mostFurtherEdges = 8;
 
 /**
  * Returns the edges that a crowded picture leaves out at first, or none if it is not crowded. The picture keeps the edges that were taken,
- * that carry a ＋ or that go on without a label, and one way into and out of each step.
+ * that carry a ＋ or that go on without a label, the usual ways on from a current step, and the shortest way into and out of each step.
  */
-export function furtherEdges(graph: Graph): Edge[] {
+export function furtherEdges(graph: Graph, lengthOf: (edge: Edge) => number): Edge[] {
   const edges = graph.edges.filter((e) => e.from !== e.to);
-  const kept = edges.filter((e) => e.taken || e.insert || !(e.back || e.label));
-  for (const end of ["to", "from"] as const) {
-    for (const edge of [...edges].sort((a, b) => Number(Boolean(a.back)) - Number(Boolean(b.back)))) {
-      if (!kept.some((e) => e[end] === edge[end] && (end === "from" || !e.back || edge.back))) {
+  const isAside = (id: string) => graph.steps.some((s) => s.id === id && s.aside);
+  const isCurrent = (id: string) => graph.steps.some((s) => s.id === id && s.state === "now");
+  const next = edges.filter((e) => isCurrent(e.from) && !e.back && !isAside(e.to));
+  const kept = edges.filter((e) => e.taken || e.insert || !(e.back || e.label) || next.includes(e));
+  const sorted = [...edges].sort(
+    (a, b) => Number(Boolean(a.back)) - Number(Boolean(b.back)) || lengthOf(a) - lengthOf(b),
+  );
+  // A step of the usual way needs a way in and out that is no detour.
+  const serves = (e: Edge, end: "from" | "to") => isAside(e[end]) || !(isAside(e.from) || isAside(e.to));
+  for (const end of ["from", "to"] as const) {
+    for (const edge of [...sorted.filter((e) => serves(e, end)), ...sorted]) {
+      const isAsGood = (e: Edge) => (end === "from" || !e.back || edge.back) && (serves(e, end) || !serves(edge, end));
+      if (!kept.some((e) => e[end] === edge[end] && isAsGood(e))) {
         kept.push(edge);
       }
     }
   }
   const further = edges.filter((e) => !kept.includes(e));
   return further.length > mostFurtherEdges ? further : [];
+}
+
+const distanceOf = (a: Box, b: Box) => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
+
+/** Returns the distance between the steps of an edge; 0 if one of them is not drawn. */
+function measureEdge(edge: Edge, { phases }: Placement): number {
+  const steps = phases.flatMap((p) => p.steps);
+  const [from, to] = [edge.from, edge.to].map((id) => steps.find((s) => s.step.id === id)?.box);
+  return from && to ? distanceOf(from, to) : 0;
 }
 
 /** Returns the lines to draw. The short ones forward come first, so that they get the straight ways. */
@@ -117,7 +139,7 @@ function linksOf(edges: Edge[], { phases }: Placement): Link[] {
       links.push({ from, to, within, back, edges: [edge] });
     }
   }
-  const lengthOf = ({ from, to }: Link) => Math.abs(from.x - to.x) + Math.abs(from.y - to.y);
+  const lengthOf = ({ from, to }: Link) => distanceOf(from, to);
   return links.sort((a, b) => Number(a.back) - Number(b.back) || lengthOf(a) - lengthOf(b));
 }
 

@@ -1,6 +1,7 @@
 // Places the steps: each phase top to bottom, and the phases side by side in as many rows as the width needs.
 import { Graph as Dagre, layout as runDagre } from "@dagrejs/dagre";
 import { type Box, roundDown, roundUp, textWidth } from "./geometry";
+import { divideIntoStrips, joinStrips } from "./strips";
 import type { Edge, Graph, Phase, Step } from "./types";
 
 const margin = 16;
@@ -44,12 +45,16 @@ interface Fit {
   /** The width from which the title of a step takes two lines. */
   text: number;
   columns: number;
+  /** A long phase is divided into strips. */
+  divides?: boolean;
   /** Reports whether a step off the usual way gets a column beside it. Any other stands below the phase's last step. */
   isBeside: (step: Step, inLongestPhase: boolean) => boolean;
 }
 
 /** The fits from the widest to the narrowest. */
 const fits: Fit[] = [
+  { text: 124, columns: 3, divides: true, isBeside: () => true },
+  { text: 92, columns: 2, divides: true, isBeside: () => true },
   { text: 124, columns: 3, isBeside: () => true },
   { text: 124, columns: 3, isBeside: (step) => !step.end },
   { text: 92, columns: 3, isBeside: (step) => !step.end },
@@ -132,16 +137,14 @@ function placeSteps(
   const sizeOf = ({ id }: Phase) => graph.steps.filter((s) => s.phase === id && !s.optional).length;
   const isLongest = graph.phases.every((other) => sizeOf(other) <= drawn.length);
   const below = drawn.filter((s) => s.aside && !fit.isBeside(s, isLongest));
-  const rows = [
-    ...arrangeRows(groupSteps(drawn.filter((s) => !below.includes(s))), graph.edges, narrow ? 2 : fit.columns),
-    ...below.map((step) => [[step]]),
-  ];
-  const count = Math.max(0, ...rows.map((row) => row.length));
-  const widest = roundDown((room - 16 - (count - 1) * columnGap) / count, 16);
-  const widths = Array.from({ length: count }, (_, column) => {
-    const needed = Math.max(...rows.map((row) => blockWidth(row[column] ?? [], fit.text)));
-    return narrow ? Math.min(widest, 240) : Math.min(widest, needed);
-  });
+  const beside = groupSteps(drawn.filter((s) => !below.includes(s)));
+  const arrange = (strip: Step[][]) => arrangeRows(strip, graph.edges, narrow ? 2 : fit.columns);
+  const divided = fit.divides && !narrow ? joinStrips(divideIntoStrips(beside, graph.edges).map(arrange)) : undefined;
+  const isDivided = divided && totalWidth(columnWidths(divided, fit.text)) <= room - 16;
+  const rows = isDivided ? divided : [...arrange(beside), ...below.map((step) => [[step]])];
+  const needed = columnWidths(rows, fit.text);
+  const widest = roundDown((room - 16 - (needed.length - 1) * columnGap) / needed.length, 16);
+  const widths = isDivided ? needed : needed.map((width) => Math.min(widest, narrow ? 240 : width));
   const blocks: Block[] = [];
   const steps: PlacedPhase["steps"] = [];
   let top = headHeight + 16;
@@ -160,9 +163,8 @@ function placeSteps(
     }
     top = bottom + rowGap;
   }
-  const columns = widths.reduce((sum, width) => sum + width + columnGap, -columnGap);
   const heading = roundUp(textWidth(phase.title, 14) + textWidth(phase.note ?? "", 12) + 8);
-  const width = narrow ? room - 16 : Math.min(room, Math.max(columns, heading, 80));
+  const width = narrow ? room - 16 : Math.min(room, Math.max(totalWidth(widths), heading, 80));
   const listed = all.filter((s) => s.optional);
   const list = { x: 0, y: bottom + (rows.length > 0 ? 24 : 8), width, height: listHeight(listed, width) };
   return {
@@ -174,6 +176,16 @@ function placeSteps(
     optional: listed.length > 0 ? { steps: listed, box: list } : undefined,
   };
 }
+
+/** Returns the width that each column of the rows needs. An empty column needs none, and only widens the gap. */
+function columnWidths(rows: Step[][][], text: number): number[] {
+  const count = Math.max(0, ...rows.map((row) => row.length));
+  return Array.from({ length: count }, (_, column) =>
+    Math.max(...rows.map((row) => (row[column]?.length ? blockWidth(row[column], text) : 0))),
+  );
+}
+
+const totalWidth = (widths: number[]) => widths.reduce((sum, width) => sum + width + columnGap, -columnGap);
 
 /** Gathers the steps of each parallel group at the place of the first one. Any other step stays alone. */
 function groupSteps(steps: Step[]): Step[][] {

@@ -44,4 +44,6 @@ export interface Graph {
   phases: Phase[];
   steps: Step[];
   edges: Edge[];
+  /** The words before a list of optional steps, if not 需要时. At most three characters. */
+  listLead?: string;
 }

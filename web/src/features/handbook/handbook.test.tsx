@@ -120,6 +120,15 @@ describe("search", () => {
     ).toContain(place);
   });
 
+  it.each([
+    ["怎么改密码", "cases#修改密码忘记密码"],
+    ["忘记密码", "cases#修改密码忘记密码"],
+    ["密码忘了怎么办", "cases#修改密码忘记密码"],
+    ["请假", "cases#出差休假"],
+  ])("answers %s first with the page for everybody", (query, place) => {
+    expect(search(passages, query)[0]?.place).toBe(place);
+  });
+
   it.each(["火星探测器", "？", ""])("finds nothing for %j", (query) => {
     expect(search(passages, query)).toEqual([]);
   });

@@ -1,4 +1,4 @@
-import { anchorOf, splitSections } from "./pages";
+import { anchorOf, listParts, splitSections } from "./pages";
 
 /** A section of the handbook as plain text. */
 export interface Passage {
@@ -7,6 +7,8 @@ export interface Passage {
   title: string;
   /** The lines, with a row of a table as one line. */
   lines: string[];
+  /** From 1 for the pages that everybody reads down to a half for those of technicians. */
+  weight: number;
 }
 
 /** A passage that was found, with the line that matches best. */
@@ -22,6 +24,19 @@ const excerptLength = 120;
 /** Words with which one asks, and which say nothing of the subject. */
 const questionWords = /怎么办|怎么样|怎么|怎样|如何|为什么|是什么|[吗呢]/g;
 
+/** The handbook's words for those that people say. */
+const synonyms: [said: RegExp, written: string][] = [
+  [/请假|年假|病假|产假|外出/, "休假"],
+  [/忘了|忘掉|不记得/, "忘记"],
+  [/写错|弄错|输错|打错/, "填错"],
+  [/超时|逾期|过期/, "超期"],
+  [/打回|驳回/, "退回"],
+  [/转交|转给/, "转办"],
+  [/登陆/, "登录"],
+  [/帐号|账户|用户名/, "账号"],
+  [/撤消/, "撤销"],
+];
+
 /** Folds case and full-width letters and digits. */
 const fold = (text: string) => text.normalize("NFKC").toLowerCase();
 
@@ -34,17 +49,21 @@ const removeMarkup = (line: string) =>
 /** Splits a page into the passages that a search lists. */
 export function listPassages(page: string, markdown: string): Passage[] {
   const sections = splitSections(markdown);
+  const parts = listParts(); // in the order of the contents, which begin with everybody
+  const rank = parts.findIndex((part) => part.pages.some(({ name }) => name === page));
   return sections.map(({ level, heading, lines }) => ({
     place: level === 1 ? page : `${page}#${anchorOf(heading)}`,
     title: level === 1 ? heading : `${sections[0]?.heading} › ${heading}`,
     lines: lines.map(removeMarkup).filter(Boolean),
+    weight: 1 - Math.max(0, rank) / (2 * parts.length),
   }));
 }
 
 /** Returns what is looked for. Chinese has no spaces between words, so each pair of neighbouring characters is a term. */
 export function splitTerms(query: string): string[] {
+  const written = synonyms.filter(([said]) => said.test(query)).map(([, word]) => word);
   const runs =
-    fold(query)
+    fold([query, ...written].join(" "))
       .replace(questionWords, " ")
       .match(/\p{Script=Han}+|[a-z0-9_.-]+/gu) ?? [];
   const terms = runs.flatMap((run) => {
@@ -57,7 +76,7 @@ export function splitTerms(query: string): string[] {
 
 /**
  * Returns the passages that have at least a third of the terms, the best first. A term weighs more the fewer passages have it. It counts
- * once for the passage, again in its best line, and twice more in its title.
+ * once for the passage, again in its best line, and twice more in its title. The sum is multiplied by the weight of the passage.
  */
 export function search(passages: Passage[], query: string): Hit[] {
   const terms = splitTerms(query);
@@ -66,14 +85,14 @@ export function search(passages: Passage[], query: string): Hit[] {
   const weigh = (text: string) =>
     terms.reduce((sum, term, i) => (text.includes(term) ? sum + (weights[i] ?? 0) : sum), 0);
 
-  const found = passages.flatMap(({ place, title, lines }, i) => {
+  const found = passages.flatMap(({ place, title, lines, weight }, i) => {
     const text = texts[i] ?? "";
     const present = terms.filter((term) => text.includes(term)).length;
     if (present === 0 || 3 * present < terms.length) {
       return [];
     }
     const line = lines.reduce((best, next) => (weigh(fold(next)) > weigh(fold(best)) ? next : best), lines[0] ?? "");
-    const score = weigh(text) + weigh(fold(line)) + 2 * weigh(fold(title));
+    const score = weight * (weigh(text) + weigh(fold(line)) + 2 * weigh(fold(title)));
     return [{ place, title, excerpt: cutExcerpt(line, terms), score }];
   });
   return found.sort((a, b) => b.score - a.score).slice(0, maxHits);

@@ -130,7 +130,10 @@ func (a *agenda) planAdmission(m application) {
 		a.planInWeek(n, p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
 		return
 	case returned, completed:
-		a.planInWeek(n, p.answerStep("formal-review", procedure.Supplement, "请写明依据文件的文号。", "office.qian"))
+		a.planInWeek(n, func() error {
+			body := map[string]any{"opinion": "请写明依据文件的文号。", "disputed": []string{"legal"}}
+			return p.answerWithBody("office.qian", "formal-review", procedure.Supplement, body)
+		})
 		n++
 		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
 		a.planInWeek(n, func() error {

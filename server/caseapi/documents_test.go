@@ -52,15 +52,16 @@ func TestApprovalFormShowsWhatTheReaderMayRead(t *testing.T) {
 	const rest = `"phone":"13800138000","day":"2026-11-22","where":["0101"],"how":"door","staff":[{"name":"{{表名}}<b>"}]}`
 	w := servertest.New(t, servertest.WithForm(`{"fee":800000,`+rest))
 	w.Kind.Schema = []byte(`{"properties":{"phone":{"title":"联系电话"},"fee":{"title":"经费"},"day":{"title":"开始","format":"date"},"where":{"title":"社区"},
-		"how":{"title":"方式","oneOf":[{"const":"door","title":"入户"}]},"staff":{"title":"人员","items":{"properties":{"name":{"title":"姓名"},"paid":{"title":"有补贴","type":"boolean"}}}}}}`)
+		"how":{"title":"方式","oneOf":[{"const":"door","title":"入户"}]},"staff":{"title":"人员","items":{"properties":{"name":{"title":"姓名"},"paid":{"title":"有补贴","type":"boolean"}}}},
+		"asks":{"title":"要求","properties":{"plaque":{"title":"挂牌","type":"boolean"},"rank":{"title":"排名","type":"boolean"}}}}}`)
 	w.Kind.UI = []byte(`{"only":{"phone":["file"]},"sections":[{"fields":["fee"]}],"widgets":{"fee":"money","where":"units:community"}}`)
 	correction := servertest.NewCommand("clerk", admissionCase)
-	correction.Fields = []byte(`{"fee":960000,` + rest)
+	correction.Fields = []byte(`{"fee":960000,"asks":{"plaque":false,"rank":true},` + rest)
 	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
 		Task: w.OpenTask(admissionCase, servertest.CorrectionTask()), Amends: &procedure.Amends{Version: 2, Title: "摸底登记"},
 	})
 	text := wordText(t, w.As("clerk").Do(http.MethodGet, approvalFile, nil))
-	require.Contains(t, text, "经费 | 9,600.00 元\n联系电话 | 13800138000\n开始 | 2026年11月22日（周日）\n社区 | 槐荫社区\n方式 | 入户\n人员 | 1. 姓名：{{表名}}<b>；有补贴：否\n附件 | 无")
+	require.Contains(t, text, "经费 | 9,600.00 元\n联系电话 | 13800138000\n开始 | 2026年11月22日（周日）\n社区 | 槐荫社区\n方式 | 入户\n人员 | 1. 姓名：{{表名}}<b>；有补贴：否\n要求 | 排名\n附件 | 无")
 	require.Contains(t, text, "当前环节：会审")
 	require.Contains(t, text, "经费 | 8,000.00 元 | 9,600.00 元")
 	require.Contains(t, text, "补正 | 区统计局 | 提交 | 示例-孙一")

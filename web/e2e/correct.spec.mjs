@@ -68,6 +68,7 @@ for (const size of ["wide", "phone"]) {
         const legal = page.locator("#f_legal");
         await legal.waitFor();
         await page.locator(".field-errors", { hasText: "须更正" }).waitFor();
+        assert.equal(await page.locator("#f_title").count(), 0, "what is not disputed is folded");
         await seen(page, "correct");
         await legal.fill("统计年报制度（统字〔2026〕9号）");
         await page.locator("#opinion").fill("已写明文号。");

@@ -34,6 +34,7 @@ it("keeps the opinion and its answer over a reload and a lost reply", () =>
     await page.route("**/actions", (route) => route.fetch().then(() => route.abort()));
     await page.locator(".act-buttons .ant-btn-primary").click();
     await page.getByText("您已经办理：退回申请单位补正").waitFor();
+    await page.locator("#opinion").waitFor({ state: "detached" });
     const done = await play.ask("office.qian", "GET", `/cases/${number}`);
     assert.deepEqual(
       done.tasks.filter((t) => t.state === "done").map((t) => t.opinion),

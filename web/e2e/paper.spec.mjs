@@ -25,7 +25,8 @@ describe("a draft", () => {
         await page.clock.install();
         await enter(page, "tjj.sun", "/launch/admission");
         await page.getByText("填写后自动保存").waitFor();
-        await page.locator(".form-submit", { hasText: "处要填写" }).waitFor();
+        const [count] = (await page.locator(".form-submit", { hasText: "处要填写" }).innerText()).match(/\d+/);
+        await page.getByText(`还有 ${count} 处没有填`).waitFor();
         await page.clock.runFor(60_000);
         assert.deepEqual(writes, [], "an empty form was saved");
         await page.locator("#f_title").fill("第一次改动");

@@ -174,8 +174,17 @@ func (f formFormatter) formatValue(s schema, value any, path string) string {
 }
 
 // formatObject returns an object's filled properties as 标题：值, joined by ；. A missing boolean is written as 否.
+// Of a group of checkboxes it names those that are ticked.
 func (f formFormatter) formatObject(s schema, values map[string]any, path string) string {
 	var parts []string
+	if len(s.Properties) > 0 && !slices.ContainsFunc(s.Properties, func(p schema) bool { return p.Type != "boolean" }) {
+		for _, p := range s.Properties {
+			if values[p.name] == true {
+				parts = append(parts, cmp.Or(p.Title, p.name))
+			}
+		}
+		return cmp.Or(strings.Join(parts, "、"), "无")
+	}
 	for _, p := range s.Properties {
 		text := f.formatValue(p, values[p.name], path+"."+p.name)
 		if text == "" && p.Type == "boolean" {

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { type FieldSchema, totalsOf, valueText } from "../lib/form";
+import { type FieldSchema, isEmpty, totalsOf, valueText } from "../lib/form";
 import "./rows.css";
 
 interface Props {
@@ -12,11 +12,14 @@ interface Props {
   papers?: (row: Record<string, unknown>, column: string) => ReactNode;
 }
 
-/** The rows of a form's table with the totals of its amounts. On a narrow screen each row is a card. */
+/** The rows of a form's table with the totals of its amounts, without empty columns. On a narrow screen each row is a card. */
 export function RowsTable({ field, schema, rows, widgets, unitName = String, papers }: Props) {
-  const columns = Object.entries(schema.items?.properties ?? {});
   const all = (Array.isArray(rows) ? rows : []) as Record<string, unknown>[];
-  const totals = totalsOf(schema, rows, field, widgets);
+  const columns = Object.entries(schema.items?.properties ?? {}).filter(
+    ([name, s]) => s.type === "boolean" || all.some((row) => !isEmpty(row[name])),
+  );
+  // The amounts of other lists, such as competing offers, do not add up.
+  const totals = widgets[field] === "table" ? totalsOf(schema, rows, field, widgets) : {};
   const cells = (row: Record<string, unknown>, unticked?: false) =>
     columns.map(([name, s]) => (
       <td key={name} data-title={s.title} className={s.type === "integer" ? "num rows-number" : undefined}>

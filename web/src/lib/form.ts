@@ -26,7 +26,7 @@ export interface FieldSchema {
 
 /** The layout hints of a form, as in the procedure's ui.json. */
 export interface FormHints {
-  sections?: { title: string; fields: string[]; collapsed?: boolean; help?: string; line?: string }[];
+  sections?: { title: string; fields: string[]; collapsed?: boolean; help?: string; line?: string; summary?: string }[];
   /** What a field begins with, by the post of whoever fills it in. */
   by_role?: Record<string, Record<string, unknown>>;
   /** By field. "none": another field's widget draws it. With ":frameless" a widget brings its own label and errors. */
@@ -49,7 +49,7 @@ export interface FormHints {
   later?: string[] | null;
   /** Fields that are sent as they stand: the stage cannot change them. */
   settled?: string[] | null;
-  /** The fields that a task's stage asks for. They come before those that were filled in earlier. */
+  /** The fields that a task's stage asks for, or that a reviewer has disputed. They come before those that were filled in earlier. */
   fresh?: string[];
   /** What is attached to this form. */
   files?: string;
@@ -64,6 +64,8 @@ interface FormSection {
   help?: string;
   /** What a folded section says in one line: {rule} stands for the words of the chosen option, up to a bracket. */
   line?: string;
+  /** What the filled section says on the page of a case: see sumUpSection. */
+  summary?: string;
   fields: string[];
 }
 
@@ -142,6 +144,10 @@ export function valueText(
   }
   if (schema.properties && typeof value === "object") {
     const inner = value as Record<string, unknown>;
+    if (isCheckboxGroup(schema)) {
+      const ticked = Object.entries(schema.properties).filter(([key]) => inner[key]);
+      return ticked.map(([key, s]) => s.title ?? key).join("、") || "无";
+    }
     return Object.entries(schema.properties)
       .flatMap(([key, s]) => {
         const text =
@@ -160,6 +166,15 @@ export function valueText(
   }
   return String(value);
 }
+
+/** Whether a field is an object of nothing but checkboxes. */
+export function isCheckboxGroup({ properties = {} }: FieldSchema): boolean {
+  const members = Object.values(properties);
+  return members.length > 0 && members.every((s) => s.type === "boolean");
+}
+
+/** Whether a field is a list of rows with named columns. */
+export const isTable = (schema?: FieldSchema) => Boolean(schema?.items?.properties);
 
 /** Whether a table has one row for each unit or period (procedure.TablePrefix). */
 export const isSetTable = (field: string) => field.startsWith("Sets_");

@@ -23,7 +23,7 @@ export function ActDrawer({ detail, offers, onClose }: Props) {
       size={size}
       className="act-drawer"
       title={first ? <ActTitle detail={detail} task={task} label={first.label} /> : ""}
-      extra={<HandbookLink className="only-wide" />}
+      extra={<HandbookLink />}
       destroyOnHidden
       mask={{ closable: false }}
     >

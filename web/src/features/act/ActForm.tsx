@@ -50,6 +50,8 @@ interface FormProps {
   preparing?: boolean;
   /** What has become of the task while the form was open. */
   outcome?: string;
+  /** The user's own answer has arrived, though its reply may have been lost. */
+  isAnswered?: boolean;
   /** The ways to give the task to somebody else. They stand beside the buttons. */
   handOver?: ReactNode;
   /** Shown below the answer. */
@@ -65,6 +67,7 @@ export function ActForm({
   closeLabel = "暂不办理",
   preparing,
   outcome,
+  isAnswered,
   handOver,
   children,
 }: FormProps) {
@@ -185,6 +188,14 @@ export function ActForm({
       // The alert below says what happened; the text stays where it is.
     }
   };
+  if (isAnswered && !act.isPending && !act.isSuccess) {
+    return (
+      <div className="stack">
+        <Alert type="success" showIcon title={outcome} />
+        {children || <Button onClick={onClose}>关闭</Button>}
+      </div>
+    );
+  }
   const held = act.error instanceof ApiError ? act.error.fields : [];
   const refused = stillRefused(held, act.variables?.input.form, (opens ? linked.sent : correction.sent) ?? {});
   const mended = held.length > 0 && refused.length === 0;
@@ -215,7 +226,7 @@ export function ActForm({
   );
   return (
     <form
-      className={isAnswer && !hasForm && !linking ? "act act-beside" : "act"}
+      className={isAnswer && (!hasForm || task?.asked) && !linking ? "act act-beside" : "act"}
       noValidate
       onKeyDown={(e) => {
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {

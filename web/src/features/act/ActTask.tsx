@@ -29,6 +29,8 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
           user,
         )
       : undefined;
+  const isAnswered =
+    Boolean(ended) && latest.tasks.some((t) => t.id === first?.task && t.state === "done" && t.actor_user === user);
   const [detail, setDetail] = useState(latest);
   if (!ended && detail !== latest) {
     setDetail(latest);
@@ -66,7 +68,15 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
     </details>
   );
   return (
-    <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} outcome={ended} handOver={handOver}>
+    <ActForm
+      detail={detail}
+      offers={offers}
+      onDone={onDone}
+      onClose={onClose}
+      outcome={ended}
+      isAnswered={isAnswered}
+      handOver={handOver}
+    >
       {ended && onward}
     </ActForm>
   );

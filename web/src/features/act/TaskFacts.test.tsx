@@ -28,6 +28,13 @@ test("many communities begin with their number", () => {
   expect(facts({ communities: { title: "涉及社区", type: "array" } }, form, ui)).toContain("涉及社区共 13 个社区");
 });
 
+test("a list of rows is a table, without empty columns and without a total", () => {
+  const columns = { name: { title: "供应商" }, price: { title: "报价" }, why: { title: "理由" } };
+  const properties = { quotes: { title: "比价", items: { properties: columns } } };
+  const ui = { widgets: { "quotes.price": "money" } };
+  expect(facts(properties, { quotes: [{ name: "安康", price: 100 }] }, ui)).toBe("比价序号供应商报价1安康1.00 元");
+});
+
 test("a group of checkboxes names those that are ticked", () => {
   const box = (title: string) => ({ type: "boolean", title });
   const properties = { demands: { title: "另外要求社区", properties: { plaque: box("挂牌"), rank: box("考核排名") } } };

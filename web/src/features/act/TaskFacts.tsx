@@ -4,7 +4,7 @@ import { FieldValue } from "../../components/FieldValue";
 import { useUnitName } from "../../components/useUnitName";
 import { useUnits } from "../../components/useUnits";
 import { byStreet } from "../../lib/communities";
-import { type FieldSchema, isSameValue, linesOf, sectionsOf } from "../../lib/form";
+import { isSameValue, isTable, linesOf, sectionsOf } from "../../lib/form";
 
 interface Props {
   detail: CaseDetail;
@@ -64,28 +64,16 @@ export function FieldLines({ filing, fields }: { filing: Filing; fields: string[
   const unitName = useUnitName();
   const units = useUnits().data ?? [];
   const inBrief = (field: string) =>
-    ui.widgets?.[field] === "units:community"
-      ? byStreet(form[field], units, unitName)
-      : listTicked(schema.properties?.[field], form[field]);
+    ui.widgets?.[field] === "units:community" ? byStreet(form[field], units, unitName) : undefined;
   return linesOf(fields, schema, ui, form, unitName)
     .map((line) => ({ ...line, text: inBrief(line.field) ?? line.text }))
     .filter((line) => line.text)
     .map((line) => (
-      <div key={line.field} className={ui.widgets?.[line.field] === "table" ? "fact-table" : undefined}>
+      <div key={line.field} className={isTable(schema.properties?.[line.field]) ? "fact-table" : undefined}>
         <dt>{line.title}</dt>
         <dd>
           <FieldValue filing={filing} line={line} unitName={unitName} />
         </dd>
       </div>
     ));
-}
-
-/** Names the boxes of a group of checkboxes that are ticked; undefined for any other field. */
-function listTicked(field: FieldSchema | undefined, value: unknown): string | undefined {
-  const boxes = Object.entries(field?.properties ?? {});
-  if (boxes.length === 0 || boxes.some(([, box]) => box.type !== "boolean")) {
-    return undefined;
-  }
-  const values = (value ?? {}) as Record<string, unknown>;
-  return boxes.flatMap(([name, box]) => (values[name] ? (box.title ?? name) : [])).join("、");
 }

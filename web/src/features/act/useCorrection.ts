@@ -17,7 +17,8 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
   const at = opened?.stage ?? "";
   const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
-  const fresh = stage?.optional ? undefined : stage?.asks; // an amendment is there to change what was filled in
+  const asked = stage?.optional ? undefined : stage?.asks; // an amendment is there to change what was filled in
+  const fresh = asked?.length ? asked : opened?.asked?.disputed;
   const ui = useMemo(
     () => ({ ...hints, fresh, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } }),
     [hints, at, fresh],

@@ -19,7 +19,8 @@ function hasPrivateFields(ui: unknown): boolean {
 /** What was filed and entered since: a few values, and one line for each section. `unfolded` shows the whole form. */
 export function FormDetails({ detail, unfolded }: { detail: CaseDetail; unfolded: boolean }) {
   const { filing, case: c } = detail;
-  const { shown, folded } = arrangeForm(detail, useUnitName(c.closed_at), unfolded);
+  const unitName = useUnitName(c.closed_at);
+  const { shown, folded } = arrangeForm(detail, unitName, unfolded);
   const own = folded.length > mostFolds && !unfolded ? folded.slice(0, mostFolds - 1) : folded;
   const rest = folded.slice(own.length);
   const changed = countChangedVersions(filing);
@@ -32,7 +33,7 @@ export function FormDetails({ detail, unfolded }: { detail: CaseDetail; unfolded
         </section>
       )}
       {own.map((s) => (
-        <Fold key={s.title} title={s.title} summary={sumUpSection(s, filing.form)} open={unfolded}>
+        <Fold key={s.title} title={s.title} summary={sumUpSection(s, filing, unitName)} open={unfolded}>
           <Values detail={detail} lines={s.lines} />
         </Fold>
       ))}

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { CaseDetail } from "../../api/types";
 import { chooseOpenGroups, dividePapers } from "./files";
 import { nextSteps, shareDone } from "./progress";
-import { arrangeForm } from "./sections";
+import { arrangeForm, sumUpSection } from "./sections";
 import { tabOf } from "./tabs";
 
 it("opens the tab that holds the part which an address names", () => {
@@ -26,6 +26,16 @@ it("shows short values at once, folds long ones, and repeats neither the title n
   };
   expect(fields(false)).toEqual([["source"], ["need"]]);
   expect(fields(true)).toEqual([[], Object.keys(form)]);
+});
+
+it("sums a section up by the clauses whose fields are filled, or else by its values", () => {
+  const people = { items: { properties: { name: { type: "string" }, office: { type: "string" } } } };
+  const form = { people: [..."甲乙丙丁戊"].map((name) => ({ name, office: "委员" })) };
+  const filing = { form, schema: { properties: { people } }, ui: {} } as never;
+  const lines = [{ field: "people", title: "候选人", text: "", long: true }];
+  const sumUp = (summary: string) => sumUpSection({ title: "提名", summary, lines }, filing, String);
+  expect(sumUp("{withdrawn}退出；共 {#people} 人")).toBe("共 5 人");
+  expect(sumUp("{withdrawn}退出")).toBe("候选人：甲、乙、丙、丁等");
 });
 
 it("lists each paper once, and those of child cases apart", () => {

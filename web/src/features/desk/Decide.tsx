@@ -50,12 +50,8 @@ export function Decide({ rows, total, task, onTask }: Props) {
       title={task ? <Title task={task} left={left} /> : "办理"}
       extra={
         <span className="row">
-          {task && <HandbookLink className="only-wide" screen={`/cases/${caseOf(task)}`} />}
-          {task && (
-            <Link className="only-wide" to={`/cases/${encodeURIComponent(caseOf(task))}`}>
-              打开办件
-            </Link>
-          )}
+          {task && <HandbookLink screen={`/cases/${caseOf(task)}`} />}
+          {task && <Link to={`/cases/${encodeURIComponent(caseOf(task))}`}>打开办件</Link>}
           <Button
             icon={<LeftOutlined aria-hidden />}
             disabled={!before}

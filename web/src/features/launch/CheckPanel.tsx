@@ -73,6 +73,9 @@ interface ListProps {
 export function FindingList({ findings, isPremature }: ListProps) {
   const sorted = [...findings].sort((a, b) => rank(a) - rank(b));
   const later = sorted.filter(isPremature);
+  // While required fields are empty, only these are counted, as they are at the form's button.
+  const required = later.filter((f) => f.level === "block");
+  const unfilled = required.length > 0 ? required : later;
   const items = (of: Finding[]) =>
     of.map((f) => <FindingItem key={f.code + (f.field ?? "") + f.message} finding={f} />);
   return (
@@ -82,8 +85,8 @@ export function FindingList({ findings, isPremature }: ListProps) {
       </ul>
       {later.length > 0 && (
         <details>
-          <summary>还有 {later.length} 处没有填</summary>
-          <ul className="findings">{items(later)}</ul>
+          <summary>还有 {unfilled.length} 处没有填</summary>
+          <ul className="findings">{items(unfilled)}</ul>
         </details>
       )}
     </>

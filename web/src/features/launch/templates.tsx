@@ -10,7 +10,7 @@ import { type ReactNode, useState } from "react";
 import type { FormData } from "../../api/types";
 import { useMe } from "../../app/session";
 import { useUnitName } from "../../components/useUnitName";
-import { type FieldSchema, isSetTable, lineOf, totalsOf } from "../../lib/form";
+import { type FieldSchema, isCheckboxGroup, isSetTable, lineOf, totalsOf } from "../../lib/form";
 import { formatYuan } from "../../lib/money";
 import { arrangeSections } from "./arrange";
 import { ComputedField } from "./ComputedField";
@@ -36,7 +36,8 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
   if (procedure.ui.widgets?.[id.slice("f_".length)]?.endsWith(":frameless")) {
     return <>{children}</>;
   }
-  const needed = required || procedure.ui.needed?.some((field) => id === `f_${field}`);
+  const mayStayEmpty = isCheckboxGroup(schema as FieldSchema);
+  const needed = !mayStayEmpty && (required || procedure.ui.needed?.some((field) => id === `f_${field}`));
   const nested = id.split("_").length > 2 && schema.type === "boolean";
   if (nested) {
     return <div className="check-field">{children}</div>;
@@ -108,8 +109,7 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
     );
   }
   if (props.fieldPathId.$id !== "f") {
-    const inner = Object.values(props.schema.properties ?? {});
-    const checks = inner.every((s) => typeof s !== "boolean" && s.type === "boolean");
+    const checks = isCheckboxGroup(props.schema as FieldSchema);
     return <div className={checks ? "check-grid" : "form-fields"}>{properties.map((p) => p.content)}</div>;
   }
   const { procedure, form, wrong, errors, only, number } = context;

@@ -41,6 +41,8 @@ type Intake struct {
 	// Shows names, by stage, the fields of the form that its task shows. The empty stage is the approval form (审批表), which has all
 	// fields unless it is listed. If Shows is nil, a task shows the application and what was entered since its holder last answered.
 	Shows map[string][]string
+	// WarnsOnly names, by code, the only stages whose tasks show a warning on the application. One with no stages is for the applicant.
+	WarnsOnly map[string][]string
 	// Brief returns the result so far and the findings that the decision of a stage needs.
 	Brief func(ctx context.Context, in Briefing) (Brief, error)
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's

@@ -162,6 +162,8 @@ type WaitTexts struct {
 	Beginnings []string `json:"-"`
 	// Awaits names the party that acts during a wait for time, by Waiting.What.
 	Awaits map[string]AwaitedParty `json:"-"`
+	// WaitNames replace the recorded text of a wait on pages, by Waiting.What.
+	WaitNames map[string]string `json:"-"`
 }
 
 // Origin is set for a procedure that a district has defined as data (package flow).

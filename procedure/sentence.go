@@ -47,6 +47,7 @@ type Situation struct {
 	State  CaseState
 	Ending string      // the procedure's own label of the final state; empty: the default label
 	Result string      // the outcome's sentence, if the case has ended
+	Reason string      // the opinion of the answer that refused the case
 	Closed *time.Time  // when the case ended; nil while it is open
 	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
 	Waits  []Waiting   // waits that have no task
@@ -115,7 +116,7 @@ func (s Situation) Say() Sentence {
 	case s.AtOnce:
 		return s.describeInForce()
 	case s.Pause != nil:
-		return s.Pause.describe(s.Now)
+		return s.describePause()
 	case len(s.Open) > 0:
 		return s.describeOpenTasks()
 	case len(s.Waits) > 0:
@@ -165,7 +166,7 @@ func (p Procedure) StateName(s CaseState) string {
 	return p.Ending(s)
 }
 
-// describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, and its result.
+// describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, its result and the reason.
 func (s Situation) describeEnded() Sentence {
 	w := sentenceBuilder{}.addStrong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
@@ -174,17 +175,24 @@ func (s Situation) describeEnded() Sentence {
 	if result := strings.TrimSuffix(s.Result, "。"); result != "" && result != w[0].Text {
 		w = w.addPlain("：" + result)
 	}
+	if reason := strings.TrimSuffix(s.Reason, "。"); !strings.Contains(s.Result, reason) {
+		return w.addPlain("。理由：" + FullStop(reason)).build(ToneDone)
+	}
 	return w.addPlain("。").build(ToneDone)
 }
 
-// describe returns the status of a paused clock: whom or what the case waits for, since when, and the time left afterwards.
-func (p *Standing) describe(now time.Time) Sentence {
+// describePause returns the status of a paused clock: whom or what the case waits for, until and since when, and the time left afterwards.
+func (s Situation) describePause() Sentence {
+	p, now := s.Pause, s.Now
 	w := sentenceBuilder{}.addPlain("已暂停计时：")
 	switch {
 	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }): // Who paused it
 		w = w.addPlain("等" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
 		w = w.addPlain("等 ").addStrong(p.Who).addPlain(" " + p.For)
+		if i := slices.IndexFunc(s.Open, func(o Pending) bool { return o.Holder.Title() == p.Who && !o.Expected.IsZero() }); i >= 0 {
+			w = w.addExpectedDay(s.Open[i].Expected, now)
+		}
 	case p.Who != "":
 		w = w.addPlain("等 ").addStrong(p.Who)
 	default:
@@ -202,6 +210,9 @@ func (s Situation) describeInForce() Sentence {
 	w := sentenceBuilder{}.addStrong("已生效")
 	if len(s.Open) > 0 {
 		w = w.addPlain("；尚未确认收到回执：").addHolders(s.Open)
+		if day := s.Open[0].Expected; !day.IsZero() {
+			w = w.addExpectedDay(day, s.Now)
+		}
 	}
 	return w.addPlain("。").build(ToneDone)
 }
@@ -225,7 +236,7 @@ func (s Situation) describeOpenTasks() Sentence {
 	tone := ToneNormal
 	switch {
 	case first.Unmanned:
-		w, tone = first.describeUnmanned(w), ToneRed
+		w, tone = first.describeUnmanned(w).addDueDay(first, s.Now), ToneRed
 	case first.isLate():
 		w, tone = s.describeLate(first, same), ToneRed
 	default:
@@ -284,7 +295,8 @@ func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 
 // describeDue appends to w the holders of the tasks in all, then the duty, deadline and time left of the task first.
 func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) sentenceBuilder {
-	w = w.addHolders(all).addPlain(" " + first.Does)
+	duty, _, _ := strings.Cut(first.Does, "；") // what follows is advice to the holder
+	w = w.addHolders(all).addPlain(" " + duty)
 	if first.Blocked {
 		return w.addPlain("，须等加签或者受委派的人先办")
 	}
@@ -363,6 +375,17 @@ type sentenceBuilder []Phrase
 func (w sentenceBuilder) addPlain(text string) sentenceBuilder { return append(w, Phrase{Text: text}) }
 func (w sentenceBuilder) addStrong(text string) sentenceBuilder {
 	return append(w, Phrase{Text: text, Strong: true})
+}
+
+// addDueDay appends a sentence on the last day of a task, if it has a deadline.
+func (w sentenceBuilder) addDueDay(p Pending, now time.Time) sentenceBuilder {
+	switch {
+	case p.Due == nil:
+		return w
+	case !now.Before(*p.Due):
+		return w.addPlain("。已经超期")
+	}
+	return w.addPlain("。期限是 ").addStrong(formatDay(p.Due.Add(-time.Nanosecond), now))
 }
 
 // addExpectedDay appends the day by which a task without a deadline is or was expected, or 未设期限 if day is zero.

@@ -77,7 +77,7 @@ type Stage struct {
 	Name    string `json:"name"`           // stable: recorded in histories
 	Title   string `json:"title"`          // 形式审查
 	Segment string `json:"segment"`        // the part of the stage bar it belongs to
-	Does    string `json:"does"`           // 填报意见: completes the sentence «现在等 … »
+	Does    string `json:"does"`           // 填报意见: completes the sentence «现在等 … »; advice to the holder may follow a ；
 	Next    string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
 	Basis   Basis  `json:"basis"`
 

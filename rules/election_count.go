@@ -35,7 +35,7 @@ type Revote struct {
 // ElectionResult is the result of counting one ballot.
 type ElectionResult struct {
 	State   ElectionState  `json:"state"`
-	Tests   []ElectionTest `json:"tests"` // the turnout tests
+	Tests   []ElectionTest `json:"tests"` // issued against returned ballots, and the turnout
 	Offices []OfficeResult `json:"offices,omitempty"`
 	// Revote must be held before anything else is settled; it is nil when no tie affects the result.
 	Revote *Revote `json:"revote,omitempty"`
@@ -44,6 +44,16 @@ type ElectionResult struct {
 	// Left lists the members in Election.Seated who lose their seat because they, or a close relative, were elected to a higher office.
 	Left []Seated     `json:"left,omitempty"`
 	Next ElectionNext `json:"next"`
+}
+
+// Turnout returns the test of how many of the voters took part. There is none if the ballot is void, or needs no quorum.
+func (r ElectionResult) Turnout() (ElectionTest, bool) {
+	for _, t := range r.Tests {
+		if t.Rule == thresholdVoters.rule || t.Rule == thresholdReps.rule {
+			return t, true
+		}
+	}
+	return ElectionTest{}, false
 }
 
 // OfficeResult is the result of one ballot for one office.

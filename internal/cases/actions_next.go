@@ -32,33 +32,41 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	case t.Sign == procedure.Collect:
 		when = "各家意见收齐或到期后，"
 	}
-	var who []string
-	within := ""
-	for _, name := range option.Then {
-		stage, ok := m.proc.Stage(name)
+	var who, periods []string
+	for _, next := range option.Then {
+		stage, ok := m.proc.Stage(next)
 		if !ok {
 			continue
 		}
-		if stage.Seat.Where == procedure.AtTarget && m.proc.Definition != "" { // its post may be one that an answer names
-			who = append(who, stage.Title)
-		} else {
-			who = append(who, stage.Title+"（"+m.seatRole(stage.Seat).Title()+"）")
+		name := stage.Title
+		if stage.Seat.Where != procedure.AtTarget || m.proc.Definition == "" { // otherwise its post may be one that an answer names
+			name += "（" + m.seatRole(stage.Seat).Title() + "）"
 		}
-		if within == "" && stage.Within != nil {
-			within = m.describePeriod(*stage.Within)
-		}
+		who, periods = append(who, name), append(periods, m.describePeriod(stage))
 	}
 	again := ""
 	if stage, _ := m.proc.Stage(t.Stage); m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		again = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
 	if option.Last {
-		return "下一步：办件办结。" + again
+		return "下一步：办结。" + again
 	}
 	if len(who) == 0 {
-		return describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + m.describeDetours(t) + again
+		return m.describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + m.describeDetours(t) + again
 	}
-	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
+	return "下一步：" + when + joinWithPeriods(who, periods) + "。" + again
+}
+
+// joinWithPeriods lists steps with the clauses on their periods. A period that all of them have is named once.
+func joinWithPeriods(steps, periods []string) string {
+	if len(slices.Compact(slices.Clone(periods))) == 1 {
+		return strings.Join(steps, "、") + periods[0]
+	}
+	clauses := make([]string, len(steps))
+	for i := range steps {
+		clauses[i] = steps[i] + periods[i]
+	}
+	return strings.Join(clauses, "；")
 }
 
 // seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
@@ -69,29 +77,45 @@ func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	return seat.Role
 }
 
-// describePeriod formats a span as a clause such as «，5 个工作日内», or returns "" if the procedure has no period for it.
-func (m Loaded) describePeriod(span procedure.Span) string {
-	period, known := m.proc.Period(span)
-	if !known {
+// describePeriod returns a clause on the time that a stage would have, such as «，5 个工作日内», or "" if that is not known. A stage on
+// a clock that has already started has only what is left of it.
+func (m Loaded) describePeriod(stage procedure.Stage) string {
+	if stage.Within == nil {
 		return ""
 	}
-	return "，" + period.String() + "内"
+	period, known := m.proc.Period(*stage.Within)
+	i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.Clock == stage.Clock })
+	switch {
+	case !known:
+		return ""
+	case i < 0:
+		return "，" + period.String() + "内"
+	case m.deadlines[i].State == "running":
+		return "，期限仍是" + m.deadlines[i].Deadline.Day.Seen(m.now)
+	case m.deadlines[i].State == "paused":
+		return "，接着暂停以前的期限计时"
+	}
+	return ""
 }
 
 // describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says what must happen first.
-func describeFollowing(when string, steps []procedure.GraphStep) string {
+func (m Loaded) describeFollowing(when string, steps []procedure.GraphStep) string {
 	const named = 3
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
 	var text strings.Builder
+	if certain := slices.IndexFunc(steps, m.cannotBeSkipped); certain > 1 {
+		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
+		steps = steps[certain:]
+	}
 	for i, step := range steps[:min(named, len(steps))] {
 		if i > 0 {
 			text.WriteString(conjunction(steps[i-1], step))
 		}
 		switch {
-		case step.Kind == procedure.StepEnd:
-			text.WriteString("办件结束（" + step.Title + "）")
+		case step.Kind == procedure.StepEnd && step.Title != "办结":
+			text.WriteString("到此结束（" + step.Title + "）")
 		case step.When != "":
 			text.WriteString(step.Title + "（" + step.When + "）")
 		case step.Kind == procedure.StepTask && step.Who != "":
@@ -104,6 +128,12 @@ func describeFollowing(when string, steps []procedure.GraphStep) string {
 		text.WriteString("等")
 	}
 	return "下一步：" + when + text.String() + "。"
+}
+
+// cannotBeSkipped reports whether Graph.Following stops at a step.
+func (m Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
+	passes := func(e procedure.GraphEdge) bool { return e.From == step.ID && e.Passes }
+	return step.Group != "" || !slices.ContainsFunc(m.proc.Graph.Edges, passes)
 }
 
 // conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or exclude each other.

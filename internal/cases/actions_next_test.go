@@ -32,3 +32,26 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Equal(t, "下一步：发放（街道社区办）。视情况也可能转入不予发放。", m.describeNextStep(agree, task))
 	require.Empty(t, m.nameConsequence(agree, task))
 }
+
+func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
+	t.Parallel()
+	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+		Steps: []procedure.GraphStep{
+			{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另造名单的"},
+			{ID: "roll", Title: "选民名单", When: "另造名单的"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+		},
+		Edges: []procedure.GraphEdge{
+			{From: "scheme", To: "register", Answers: []procedure.Answer{procedure.Agree}},
+			{From: "register", To: "roll", Passes: true}, {From: "roll", To: "end", Passes: true},
+		},
+	}}}
+	said := m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。", said)
+}
+
+func TestEachNextStepHasItsOwnPeriod(t *testing.T) {
+	t.Parallel()
+	steps := []string{"甲", "乙"}
+	require.Equal(t, "甲、乙，5 日内", joinWithPeriods(steps, []string{"，5 日内", "，5 日内"}))
+	require.Equal(t, "甲，5 日内；乙，3 日内", joinWithPeriods(steps, []string{"，5 日内", "，3 日内"}))
+}

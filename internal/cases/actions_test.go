@@ -178,5 +178,5 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 		require.Contains(t, m.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}), "下一步：核定清册")
 		require.Contains(t, m.describeNextStep(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
 	}
-	require.Equal(t, "下一步：办件办结。", Loaded{}.describeNextStep(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
+	require.Equal(t, "下一步：办结。", Loaded{}.describeNextStep(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
 }

@@ -61,7 +61,7 @@ func (s *Service) addBriefs(ctx context.Context, m Loaded, d *CaseDetail, isWant
 		if s.Intakes[m.Case.Kind].Shows == nil {
 			brief.Fields = m.listUnseenFields(d.Filing, seen)
 		}
-		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task))
+		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[m.Case.Kind].WarnsOnly))
 		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
 	}
 	return nil
@@ -122,10 +122,13 @@ func decodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
 }
 
 // listWarnings returns the doubts that the record has kept with earlier answers. A task with a choice of answers also gets the warnings
-// on the application, until the case has published a notice or is being carried out.
-func listWarnings(d *CaseDetail, t record.Task) (found procedure.Findings) {
+// on the application, until the case has published a notice or is being carried out. For only, see Intake.WarnsOnly.
+func listWarnings(d *CaseDetail, t record.Task, only map[string][]string) (found procedure.Findings) {
 	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
-		found = append(found, d.Filing.Warnings...)
+		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
+			stages, limited := only[f.Code]
+			return limited && !slices.Contains(stages, t.Stage)
+		})
 	}
 	for _, doubt := range d.Warnings {
 		found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)

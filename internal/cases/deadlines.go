@@ -120,6 +120,7 @@ func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 		w.Court = party.Who
 		w.For = party.Does
 	}
+	w.For = cmp.Or(p.WaitNames[w.What], w.For)
 	return w
 }
 

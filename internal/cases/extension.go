@@ -21,6 +21,8 @@ type Extension struct {
 	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
+	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
+	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.
 	Brief func(ctx context.Context, c record.Case, stage string, b *procedure.Brief) error
 	// FollowClosed updates what the module has copied from a closed case, which has no workflow to do so, after a correction. It must be

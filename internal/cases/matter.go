@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -29,7 +30,15 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 	source.Case = m.Case.Number
 	source.Applicant = m.Case.UnitName
 	source.Entered = procedure.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
-	return intake.Matter(ctx, source)
+	matter, err := intake.Matter(ctx, source)
+	loadFacts := s.extension(m.proc).MatterFacts
+	if err != nil || loadFacts == nil {
+		return matter, err
+	}
+	first, err := loadFacts(ctx, m.Case)
+	matter.Facts = slices.Insert(matter.Facts, 0, first...)
+	matter.Facts = matter.Facts[:min(len(matter.Facts), procedure.MaxMatterFacts)]
+	return matter, err
 }
 
 // unitName returns the name of a unit, in a closed case the one that it had then. An unknown code is returned as it is.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -18,7 +19,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	}
 	now := s.Clock.Now()
 	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
-		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce}
+		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
 	for _, t := range m.Tasks {
 		if !t.Unfinished() || t.Optional || m.Case.Correction.IsHolding(t.Stage) || m.Case.Correction.HasAnswerTo(t.ID) {
 			continue
@@ -54,6 +55,32 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 		return s.describeAwaitedChild(ctx, m, sit.Say())
 	}
 	return sit.Say(), nil
+}
+
+// findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A long one is cut short.
+func (m Loaded) findRefusalReason() string {
+	const longest = 200
+	if m.Case.State != procedure.Refused && m.Case.State != procedure.Rejected {
+		return ""
+	}
+	var last record.Task
+	for _, t := range m.Tasks {
+		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) {
+			continue
+		}
+		if last.ClosedAt == nil || cmp.Or(t.ClosedAt.Compare(*last.ClosedAt), cmp.Compare(t.Seq, last.Seq)) > 0 {
+			last = t
+		}
+	}
+	option, _ := procedure.Stage{Options: last.Options}.Option(last.Answer)
+	if option.Effect != procedure.Stop && !option.Danger {
+		return ""
+	}
+	reason := []rune(strings.Join(strings.Fields(last.Opinion), " "))
+	if len(reason) > longest {
+		return string(reason[:longest]) + "……"
+	}
+	return string(reason)
 }
 
 // distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a task in it.

@@ -19,6 +19,17 @@ func shownFields() map[string][]string {
 	}
 }
 
+// warnedStages keeps the comparisons with the lists and with other applications from those who do not judge them: see
+// procedure.Intake.WarnsOnly.
+func warnedStages() map[string][]string {
+	judges := []string{FormalReview.Name, JointReview.Name, Decision.Name}
+	return map[string][]string{
+		"admission.no_list": {FormalReview.Name},
+		"admission.on_list": judges, "admission.near_negative": judges, "admission.other_communities": judges, "admission.other_days": judges,
+		"admission.running": judges, "admission.rejected_alike": judges,
+	}
+}
+
 // brief returns the condition on which the joint meeting has admitted the work, which binds every later task.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	var h procedure.History

@@ -31,6 +31,11 @@ func shownFields() map[string][]string {
 	}
 }
 
+// WarnedStages keeps the requests to complete a notice from reviewers, who cannot: see procedure.Intake.WarnsOnly.
+func WarnedStages() map[string][]string {
+	return map[string][]string{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
+}
+
 // brief returns the ranking and the price to the stages that follow the evaluation, and why a round has failed to the one that follows that.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)

@@ -101,7 +101,7 @@ func (k *checker) checkInvitation() {
 func (k *checker) checkClosing() {
 	p, ok := k.currentPlan(map[string]calendar.Date{Open: k.form.Open})
 	if !ok {
-		k.Block("purchase.open", "open", "请填写响应截止的日期")
+		k.Block("purchase.open", "open", "请填写开标日期")
 		return
 	}
 	step, _ := p.Step(Open)

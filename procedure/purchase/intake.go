@@ -27,7 +27,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
 		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter:      i.describeMatter, Shows: shownFields(), Brief: brief,
+		Matter:      i.describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: WarnedStages(),
 	}
 }
 

@@ -18,7 +18,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes,
 		Corrections: corrections(), DraftNotice: draftNotice,
-		Matter: describeMatter, Shows: shownFields(),
+		Matter: i.describeMatter, Shows: shownFields(),
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
@@ -46,7 +47,7 @@ func TestTheFilingOfAnElectionShowsWhoIsElected(t *testing.T) {
 
 		b := taskAs(e.Case, e.street, "review").Brief
 		require.Equal(t, "选举有效，5 个名额已选满", b.Headline)
-		require.Contains(t, b.Note, "850/1,000 人投票（需 ≥ 501 人）")
+		require.Equal(t, "2026年11月22日（周日）计票，850/1,000 人投票（需 ≥ 501 人）", b.Note)
 		require.ElementsMatch(t, []string{"主任 主甲 600", "副主任 副甲 600", "委员 委甲 700", "委员 委乙 650", "委员 委戊 600"}, briefRows(b.Tables[0]))
 		require.Equal(t, &procedure.BriefBar{Value: 600, Need: 426, Total: 850}, b.Tables[0].Rows[0].Bar)
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
@@ -178,5 +179,37 @@ func TestAChangeOfAPrivateFieldIsShownOnlyToItsReaders(t *testing.T) {
 		text := requireWords(t, approvalText(c, w.Operator), "王芳王方")
 		require.NotContains(t, text, first)
 		require.NotContains(t, text, second)
+	})
+}
+
+func TestTheNextStepOnASharedClockHasTheSameDay(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		c := mustFile(w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk), "admission", admissionApplication(w, w.Today().AddDays(90)))
+		answerStage(c, "formal-review", procedure.Accept)
+		passWorkingDays(w, admissionHearingDays+1)
+
+		open := c.OpenTasks()[0]
+		var task cases.TaskDetail
+		w.Actor(open.Holder.Unit, open.Holder.Role).Get("/tasks/" + open.ID).Must().Into(&task)
+		day, err := calendar.ParseDate(task.Task.Day)
+		require.NoError(t, err)
+		require.Contains(t, task.Actions[0].Next, "联席会议审定")
+		require.Contains(t, task.Actions[0].Next, "期限仍是"+day.Seen(w.Today().Start()))
+		require.NotContains(t, task.Actions[0].Next, "个工作日内")
+	})
+}
+
+func TestARefusedCaseSaysWhy(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
+		c := mustFile(clerk, "admission", admissionApplication(w, w.Today().AddDays(90)))
+		sendAnswer(c, "formal-review", procedure.Refuse, reply{opinion: "这是部门自己的职责。"}).Must()
+		w.Observe()
+
+		var d cases.CaseDetail
+		clerk.Get("/cases/" + c.Number).Must().Into(&d)
+		require.Regexp(t, "^不予受理，.*。理由：这是部门自己的职责。$", d.Sentence.Text)
 	})
 }

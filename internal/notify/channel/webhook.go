@@ -144,9 +144,13 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 		}
 		payload = body
 	default:
-		payload = plainBody{
+		body := plainBody{
 			ID: p.ID, Kind: webhookKind(p.Kind), Case: p.Case, Subject: p.Subject, Text: p.Text, Link: p.Link, User: p.Person.User, At: p.At.Format(time.RFC3339),
 		}
+		if p.ForHolder() {
+			body.TaskLink = p.DirectLink()
+		}
+		payload = body
 	}
 	body, err := json.Marshal(payload)
 	if err != nil {
@@ -185,6 +189,8 @@ type plainBody struct {
 	Link    string      `json:"link,omitempty"`
 	User    string      `json:"user"`
 	At      string      `json:"at"`
+	// TaskLink opens the recipient's task, where Link opens its case.
+	TaskLink string `json:"task_link,omitempty"`
 }
 
 func hmacSHA256(key, text string) []byte {

@@ -137,6 +137,17 @@ func TestWebhookCallsTheDailyDigestDigest(t *testing.T) {
 	require.Contains(t, got()[0].body, `"kind":"digest"`)
 }
 
+func TestWebhookLinksToTheTaskBesideTheCase(t *testing.T) {
+	t.Parallel()
+	address, got := robot(t, 200, "")
+	p := parcel(address, notify.Plain)
+	p.Task = "XW-ZR-2026-014.3"
+	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{p})[0])
+	body := got()[0].body
+	require.Contains(t, body, `"link":"https://gongzhi.example/cases/XW-ZR-2026-014"`)
+	require.Contains(t, body, `"task_link":"https://gongzhi.example/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3"`)
+}
+
 // TestWebhookAnswers: what a robot answers decides whether it is asked again. No reason shows the address, whose query is a secret.
 func TestWebhookAnswers(t *testing.T) {
 	t.Parallel()

@@ -158,7 +158,7 @@ func describeTurnout(t Tally, mode rules.ElectionMode) string {
 	if mode == rules.HouseholdReps {
 		unit = "户"
 	}
-	for _, test := range t.Result.Tests {
+	if test, tested := t.Result.Turnout(); tested {
 		text += fmt.Sprintf("，%s/%s %s投票（需 ≥ %s %s）",
 			rules.Thousands(test.Part), rules.Thousands(test.Whole), unit, rules.Thousands(test.Least(test.Whole)), unit)
 	}

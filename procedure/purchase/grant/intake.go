@@ -23,7 +23,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
 		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
-		Matter:      describeMatter, Shows: shownFields(), Brief: brief,
+		Matter:      describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: purchase.WarnedStages(),
 	}
 }
 

@@ -66,7 +66,7 @@ func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 
 // The stages.
 var (
-	Reply = procedure.Stage{Name: purchasing.LetterReply, Title: "答复询问", Segment: "答复", Does: "答复供应商的询问；在网上来函的，看得到这段意见和附件", Seat: buyer, EscalateTo: head,
+	Reply = procedure.Stage{Name: purchasing.LetterReply, Title: "答复询问", Segment: "答复", Does: "答复供应商的询问；网上来函的供应商看得到您的意见和附件", Seat: buyer, EscalateTo: head,
 		Basis: legalBasis(lawDetail + "第五十二条"), Within: purchase.Workdays("inquiry"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已答复", Said: "已答复", Effect: procedure.Forward, Opinion: true}}}
 	Receipt = procedure.Stage{Name: purchasing.LetterReceipt, Title: "登记质疑", Segment: "答复", Does: "登记供应商在网上送达的质疑函，交负责人答复", Seat: buyer, EscalateTo: head,
@@ -76,7 +76,7 @@ var (
 	Dismissal = procedure.Stage{Name: purchasing.LetterDismissal, Title: "答复不在质疑期内的来函", Segment: "答复", Does: "告知供应商质疑不在法定期限内；供应商在自己的网页上看到这段意见", Seat: buyer, EscalateTo: head,
 		Basis: legalBasis(lawProtests + "第十条、第十三条"), Within: purchase.Workdays("challenge_answer"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Refuse, Label: "不予受理，把意见告知供应商", Said: "不予受理", Effect: procedure.Forward, Opinion: true, Told: true, Last: true}}}
-	Answer = procedure.Stage{Name: purchasing.LetterRuling, Title: "答复质疑", Segment: "答复", Does: "书面答复质疑，告知有关供应商；在网上来函的，看得到这段意见和附件", Seat: head, EscalateTo: district,
+	Answer = procedure.Stage{Name: purchasing.LetterRuling, Title: "答复质疑", Segment: "答复", Does: "书面答复质疑，告知有关供应商；网上来函的供应商看得到您的意见和附件", Seat: head, EscalateTo: district,
 		Basis: legalBasis(lawBuy + "第五十三条、" + lawProtests + "第十三条、第十六条"), Within: purchase.Workdays("challenge_answer"), RemindDays: 2,
 		Options: rulingOptions("质疑", "供应商撤回质疑", false)}
 

@@ -118,12 +118,15 @@ func (k *checker) checkApplication() {
 	k.Fine("small.tier", "amount", "%s", summary)
 }
 
+// warningLead begins each warning in a text from withWarnings.
+const warningLead = "请注意："
+
 // withWarnings returns a text for the approver: the summary, and a line for each warning so far.
 func (k *checker) withWarnings(summary string) string {
 	lines := []string{procedure.FullStop(summary)}
 	for _, f := range k.Findings {
 		if f.Level == procedure.Warn {
-			lines = append(lines, "请注意："+procedure.FullStop(f.Message))
+			lines = append(lines, warningLead+procedure.FullStop(f.Message))
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -303,7 +306,7 @@ func (k *checker) requireReason(code, field, reason, departure, ask string) {
 		k.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
 		return
 	}
-	k.Warn(code, field, "%s，理由见申请表", departure)
+	k.Warn(code, field, "%s，已写明理由", departure)
 }
 
 // amountAtStage returns f.Final at the stages Acceptance and Payment if it is entered, and otherwise the amount applied for.

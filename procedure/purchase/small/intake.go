@@ -23,7 +23,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		Recheck: i.Recheck, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter: describeMatter, Shows: shownFields(),
+		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Task } from "../api/types";
-import { answersByStage, notableAnswers, tally } from "./answers";
+import { answersByStage, isOvertaken, notableAnswers, tally } from "./answers";
 
 describe("who has answered", () => {
   const task = (seq: number, unit: string, more: Partial<Task>) =>
@@ -27,5 +27,15 @@ describe("who has answered", () => {
 
   it("puts an objection first, and leaves a bare consent to its dot", () => {
     expect(notableAnswers(heard).map((t) => t.opinion)).toEqual(["人手不够", "可以"]);
+  });
+
+  it("leaves out a step that was done without an opinion", () => {
+    expect(notableAnswers(answersByStage([task(1, "a", { answer: "publish" })]))).toEqual([]);
+  });
+
+  it("knows that a later decision has overtaken the answers, and that more opinions have not", () => {
+    const votes = { stage: "hear", title: "", tasks: [task(1, "a", { sign: "all" })] };
+    expect(isOvertaken(votes, [task(2, "b", { stage: "decide" })])).toBe(true);
+    expect(isOvertaken(votes, [task(2, "b", { stage: "review", sign: "all" })])).toBe(false);
   });
 });

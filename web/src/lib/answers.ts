@@ -8,7 +8,7 @@ export const marks = {
   silent: ["–", "没有答复"],
   late: ["超", "超期未答"],
   vacant: ["空", "无人可办"],
-  open: ["", "未答"],
+  open: ["…", "未答"],
 } as const;
 
 export type Mark = keyof typeof marks;
@@ -76,6 +76,13 @@ export function answersByStage(tasks: Task[]): StageAnswers[] {
 /** Whether a stage has enough answers to be shown as dots. */
 export const isMany = (h: StageAnswers) => h.tasks.length >= 3;
 
+/** Whether one body has decided a later step since the answers of a stage came in. */
+export function isOvertaken(h: StageAnswers, all: Task[]): boolean {
+  const last = Math.max(...h.tasks.map((t) => t.seq));
+  const decidesAlone = (t: Task) => !t.added && (!t.sign || t.sign === "any");
+  return !h.tasks.some(isOpen) && all.some((t) => t.state === "done" && t.seq > last && decidesAlone(t));
+}
+
 /** Counts the tasks by answer status, objections first. */
 export function tally(tasks: Task[]): [Mark, number][] {
   return (Object.keys(marks) as Mark[])
@@ -87,6 +94,6 @@ export function tally(tasks: Task[]): [Mark, number][] {
 export function notableAnswers(all: StageAnswers[]): Task[] {
   const weight = (t: Task) => Object.keys(marks).indexOf(markOf(t));
   return all
-    .flatMap((h) => h.tasks.filter((t) => t.state === "done" && (t.opinion || !isMany(h) || markOf(t) !== "agreed")))
+    .flatMap((h) => h.tasks.filter((t) => t.state === "done" && (t.opinion || markOf(t) !== "agreed")))
     .sort((a, b) => weight(a) - weight(b) || b.seq - a.seq);
 }

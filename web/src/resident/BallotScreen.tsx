@@ -156,7 +156,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onDone }: Props) 
         <span>
           <span className="r-quiet">您的票：</span>
           {voter.masked}
-          {voter.units && voter.units.length > 1 && `等 ${voter.units.length} 处，合计一票`}
+          {voter.units && voter.units.length > 1 && "，合计一票"}
         </span>
         <button type="button" className="r-link" onClick={onLeave}>
           {vote.may_vote && vote.ballots.length === 0 ? "不是我" : "退出"}

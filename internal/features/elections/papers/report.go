@@ -150,18 +150,16 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 
 // describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns "" for a tie-break.
 func (a confirmedResult) describeTurnout() string {
-	for _, t := range a.result.Result.Tests {
-		if a.ballot.Tie != nil || !strings.Contains(t.Rule, "turnout") || t.Whole == 0 {
-			continue
-		}
-		verdict := "没有达到"
-		if t.Pass {
-			verdict = "已经达到"
-		}
-		hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
-		return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
+	t, tested := a.result.Result.Turnout()
+	if !tested || a.ballot.Tie != nil || t.Whole == 0 {
+		return ""
 	}
-	return ""
+	verdict := "没有达到"
+	if t.Pass {
+		verdict = "已经达到"
+	}
+	hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
+	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
 }
 
 // reportOffice returns the report's table for one office, with the most votes first.

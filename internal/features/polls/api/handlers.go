@@ -35,6 +35,7 @@ func (h *Handlers) Module() module.Module {
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
 			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess, FollowClosed: h.renamePoll, Brief: h.completeBrief,
+			MatterFacts: h.loadMatterFacts,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {

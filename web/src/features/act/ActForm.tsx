@@ -272,7 +272,7 @@ export function ActForm({
             props={{ detail, stage, answer: chosen?.answer, opinion, form: corrects ? correction.sent : undefined }}
           />
         )}
-        {informs && <OtherAnswers detail={detail} isSettled={Boolean(task?.brief?.tables?.length)} />}
+        {informs && <OtherAnswers detail={detail} task={task} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
         {atStage && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}

@@ -7,7 +7,7 @@ import { CorrectLink } from "../../components/CorrectLink";
 import { labelled } from "../../components/Papers";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
-import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
+import { answersByStage, isMany, isOvertaken, markOf, notableAnswers } from "../../lib/answers";
 import { dueToday, hourOf, shortDay } from "../../lib/dates";
 import { postFor } from "../../lib/posts";
 
@@ -30,16 +30,19 @@ export function TaskRequest({ task }: { task: Task }) {
   );
 }
 
-/** The one line of help of a task, and its legal basis. */
+/** The legal basis of a task, and for one that can send the case back, the shorter way to mend a slip. */
 export function TaskHelp({ detail, task }: { detail: CaseDetail; task: Task }) {
   const stage = detail.procedure.stages.find((s) => s.name === task.stage);
   const basis = !task.added && (task.brief?.basis ?? task.basis?.text ?? stage?.basis.text);
+  const sendsBack = task.options.some((o) => o.effect === "back" || ["return", "supplement"].includes(o.answer));
   return (
     <div className="act-help muted">
-      <p>
-        前面填的内容写错了，不必退回重办。
-        <CorrectLink number={detail.case.number} />
-      </p>
+      {sendsBack && (
+        <p>
+          只是写错了的，不必退回。
+          <CorrectLink number={detail.case.number} />
+        </p>
+      )}
       {basis && (
         <details>
           <summary>这一步的依据</summary>
@@ -66,12 +69,17 @@ export function ActingPost({ task }: { task: Task }) {
 
 const shown = 3;
 
-/** What the others have said. No objection and no condition is folded away, unless a result stands above that has overtaken them. */
-export function OtherAnswers({ detail, isSettled }: { detail: CaseDetail; isSettled: boolean }) {
+/**
+ * What the others have said. No objection and no condition is folded away, unless a result stands above that has overtaken them.
+ * The opinion that heads the task is not repeated.
+ */
+export function OtherAnswers({ detail, task }: { detail: CaseDetail; task?: Task }) {
   const heard = answersByStage(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
-  const said = notableAnswers(heard);
+  const said = notableAnswers(heard).filter((t) => !t.opinion || t.opinion !== task?.asked?.text);
+  const counted = heard.filter((h) => isMany(h) && !isOvertaken(h, detail.tasks));
+  const isSettled = Boolean(task?.brief?.tables?.length);
   const first = Math.max(shown, said.filter((t) => markOf(t) !== "agreed").length);
-  if (said.length === 0 && !heard.some(isMany)) {
+  if (said.length === 0 && (isSettled || counted.length === 0)) {
     return null;
   }
   if (isSettled) {
@@ -85,7 +93,7 @@ export function OtherAnswers({ detail, isSettled }: { detail: CaseDetail; isSett
   return (
     <section className="said" aria-label="别人怎么说">
       <h3>别人怎么说</h3>
-      {heard.filter(isMany).map((h) => (
+      {counted.map((h) => (
         <AnswerDots key={h.stage} of={h} />
       ))}
       <Voices of={said.slice(0, first)} />
@@ -104,7 +112,7 @@ function Voices({ of }: { of: Task[] }) {
     <ul className="said">
       {of.map((t) => (
         <li key={t.id} className="voice">
-          <Dot mark={markOf(t)} />
+          {markOf(t) !== "agreed" && <Dot mark={markOf(t)} />}
           <p className="pre">
             <span className="muted">
               {holderTitle(t.holder)} · {t.title}：{t.label}

@@ -41,3 +41,9 @@ test("a group of checkboxes names those that are ticked", () => {
   expect(facts(properties, { demands: { plaque: false, rank: true } })).toBe("另外要求社区考核排名");
   expect(facts(properties, { demands: { plaque: false } })).toBe("");
 });
+
+test("a fact stays beside another field whose title begins alike", () => {
+  const properties = { budget: { title: "预算金额" }, line: { title: "预算项目" } };
+  const matter = { line: "", facts: [{ title: "预算", text: "96 万元", fields: ["budget"] }] };
+  expect(facts(properties, { budget: 960000, line: "养老" }, {}, matter)).toBe("预算96 万元预算项目养老");
+});

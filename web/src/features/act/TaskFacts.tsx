@@ -37,7 +37,7 @@ export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMa
       {line && <h2>{line}</h2>}
       <dl className="fact-lines">
         {facts
-          .filter((fact) => !titles.some((title) => title?.startsWith(fact.title)))
+          .filter((fact) => fact.fields?.length || !titles.includes(fact.title))
           .map((fact) => (
             <div key={fact.title}>
               <dt>{fact.title}</dt>

@@ -131,6 +131,7 @@ it("shows how the votes ended, and who said what", () => {
   const said = {
     ...task,
     id: "t0",
+    opinion: "符合条件。",
     stage: "adopt",
     state: "done",
     closed_at: objection.at,

@@ -20,7 +20,7 @@ const detail = {
     ui: {},
     files: [],
   },
-  tasks: [{ id: "t1", title: "形式审查", added: "before", my: true, asked, holder: { unit: "XW-SG" } }],
+  tasks: [{ id: "t1", options: [], title: "形式审查", added: "before", my: true, asked, holder: { unit: "XW-SG" } }],
   matter: { line: "", facts: [] },
   actions: [],
   notices: [],
@@ -68,7 +68,15 @@ it("chooses the only answer there is, and none of several, though only one is op
 });
 
 it("says the day of an overdue task, and that it is late", () => {
-  const task = { id: "t1", does: "审查", day: "2026-09-01", state: "open", my: true, holder: { unit: "XW-SG" } };
+  const task = {
+    id: "t1",
+    options: [],
+    does: "审查",
+    day: "2026-09-01",
+    state: "open",
+    my: true,
+    holder: { unit: "XW-SG" },
+  };
   expect(drawer({ ...detail, tasks: [task] })).not.toContain("超期");
   const late = { ...task, card: "red", left: { tone: "red", text: "超期 6 个工作日" } };
   expect(drawer({ ...detail, tasks: [late] })).toMatch(/超期 6 个工作日：期限是[^。]*9月1日/);

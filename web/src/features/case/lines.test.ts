@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { EventView } from "../../api/types";
-import { findReplaced, isMain, linesOf, stagesOf, textOf } from "./lines";
+import { findReplaced, isMain, linesOf, shortTextOf, stagesOf, textOf } from "./lines";
 
 const clock = { user: "", name: "系统·超时" };
 const actor = { user: "li", name: "李四" };
@@ -84,4 +84,11 @@ it("finds the stage of an event by its payload, its task, or the stage before a 
     event(4, "case.copied"),
   ];
   expect([...stagesOf(events, [{ id: "t", stage: "open" }]).values()]).toEqual(["start", "start", "open", undefined]);
+});
+
+it("does not say that the clerk has raised a supplier's challenge", () => {
+  const data = { kind: "purchase-challenge", name: "采购质疑", case: "ZY-1" };
+  const lines = linesOf([event(1, "child.opened", { actor, data })]);
+  expect(lines.map(shortTextOf)).toEqual(["收到供应商的采购质疑"]);
+  expect(lines.map(textOf)).toEqual(["收到供应商的采购质疑（ZY-1），由 李四 录入。"]);
 });

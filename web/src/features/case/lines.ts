@@ -23,6 +23,7 @@ interface Payload {
   title?: string;
   subject?: string;
   name?: string;
+  kind?: string;
   notice?: string;
   corrects?: string;
   retracts?: boolean;
@@ -171,8 +172,17 @@ function isEffectOf(act: EventView, e: EventView): boolean {
   return isEffect && !isSystem(e.actor) && haveOneCommand(act, e);
 }
 
+/** Whether an event opens the case of a supplier's letter, which a clerk may have entered but has not raised. */
+const isSuppliersLetter = (e: EventView) =>
+  e.type === "child.opened" &&
+  ["purchase-inquiry", "purchase-challenge", "purchase-complaint"].includes(payloadOf(e).kind ?? "");
+
 /** The sentence of a line. */
 export function textOf({ event, count }: Line): string {
+  if (count === 1 && isSuppliersLetter(event)) {
+    const { name, case: number } = payloadOf(event);
+    return `收到供应商的${name}（${number}），由 ${actorTitle(event.actor)} 录入。`;
+  }
   if (count === 1) {
     return event.text;
   }
@@ -202,6 +212,9 @@ export function shortTextOf(line: Line): string {
   }
   if (type === "notice.posted" && isSystem(actor)) {
     return `发布《${p.subject ?? p.title}》`;
+  }
+  if (isSuppliersLetter(line.event) && line.count === 1) {
+    return `收到供应商的${p.name}`;
   }
   if (type === "child.opened" && line.count === 1) {
     return `${isSystem(actor) ? "" : `${actor.name} `}发起${p.name}`;

@@ -3,8 +3,8 @@ import { useListPreview } from "./api";
 import { Changes } from "./DiffView";
 import "./lists.css";
 
-/** The stages that decide about a change of the list, or publish it. */
-const stages = ["decision", "publication"];
+/** The stages that are heard on a revision of the list, decide about a change, or publish it. */
+const stages = ["hearing", "decision", "publication"];
 
 /** The entry and the notice as they will stand, shown to whoever decides or publishes. */
 export function ListPreview({ number, stage }: { number: string; stage?: string }) {

@@ -7,6 +7,9 @@ require (
 	filippo.io/edwards25519 v1.2.0 // sealed ballots that can be added up
 	github.com/alexedwards/argon2id v1.0.0 // passwords
 	github.com/alexedwards/scs/v2 v2.9.0 // sessions that can be taken back, in our own store
+	github.com/aws/aws-sdk-go-v2 v1.46.0 // the proxy and the checksums of gocloud's S3 client
+	github.com/aws/aws-sdk-go-v2/service/s3 v1.111.0 // the same
+	github.com/aws/smithy-go v1.28.1 // the same
 	github.com/boombuler/barcode v1.1.0 // QR codes on documents and public pages
 	github.com/compose-spec/compose-go/v2 v2.16.2 // tests read the Compose files
 	github.com/coreos/go-oidc/v3 v3.22.0 // sign-in with the city's identity
@@ -39,7 +42,7 @@ require (
 	go.yaml.in/yaml/v3 v3.0.5 // procedures as files; tests read the alert rules
 	gocloud.dev v0.47.0 // attachments in a folder or in S3
 	golang.org/x/mod v0.42.0 // hashes and notes of the ledger (RFC 6962); versions
-	golang.org/x/net v0.62.0 // tables that are exported as HTML
+	golang.org/x/net v0.62.0 // tables that are exported as HTML; the syntax of NO_PROXY
 	golang.org/x/oauth2 v0.36.0 // the flow beneath OpenID Connect
 	golang.org/x/sync v0.24.0 // work side by side that ends together
 	golang.org/x/text v0.43.0 // Chinese text as people type it, and its old encodings
@@ -63,7 +66,6 @@ require (
 	github.com/Masterminds/semver/v3 v3.4.0 // indirect
 	github.com/Masterminds/sprig/v3 v3.3.0 // indirect
 	github.com/apache/thrift v0.24.0 // indirect
-	github.com/aws/aws-sdk-go-v2 v1.46.0 // indirect
 	github.com/aws/aws-sdk-go-v2/aws/protocol/eventstream v1.7.20 // indirect
 	github.com/aws/aws-sdk-go-v2/config v1.33.3 // indirect
 	github.com/aws/aws-sdk-go-v2/credentials v1.20.3 // indirect
@@ -76,12 +78,10 @@ require (
 	github.com/aws/aws-sdk-go-v2/service/internal/checksum v1.11.2 // indirect
 	github.com/aws/aws-sdk-go-v2/service/internal/presigned-url v1.14.2 // indirect
 	github.com/aws/aws-sdk-go-v2/service/internal/s3shared v1.20.2 // indirect
-	github.com/aws/aws-sdk-go-v2/service/s3 v1.111.0 // indirect
 	github.com/aws/aws-sdk-go-v2/service/signin v1.9.0 // indirect
 	github.com/aws/aws-sdk-go-v2/service/sso v1.37.0 // indirect
 	github.com/aws/aws-sdk-go-v2/service/ssooidc v1.42.0 // indirect
 	github.com/aws/aws-sdk-go-v2/service/sts v1.49.0 // indirect
-	github.com/aws/smithy-go v1.28.1 // indirect
 	github.com/benbjohnson/clock v1.3.5 // indirect
 	github.com/beorn7/perks v1.0.1 // indirect
 	github.com/blang/semver/v4 v4.0.0 // indirect

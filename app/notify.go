@@ -104,6 +104,6 @@ func (c *services) linkWorkplace() (err error) {
 	c.notifying.Channels = slices.DeleteFunc(notify.ExternalChannels(), func(ch notify.Channel) bool {
 		return ch != notify.Workplace && !slices.Contains(c.notifying.Channels, ch)
 	})
-	c.workplace, err = workplace.Open(c.cfg.Workplace, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"), time.Now, c.log)
+	c.workplace, err = workplace.Open(c.cfg.Workplace, c.cfg.Proxy, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"), time.Now, c.log)
 	return err
 }

@@ -105,7 +105,7 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
-	if c.allowed, err = channel.ParseAllowed(cfg.WebhookHosts); err != nil {
+	if c.allowed, err = cfg.AllowedHosts(); err != nil {
 		return nil, err
 	}
 	c.caller = calls.New(s, c.allowed, time.Now)
@@ -123,7 +123,7 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 // addServerDeps sets in c what only a server needs: the file store and its monitoring, the trusted proxies, the site (also a.Base),
 // the identity provider and the address of Temporal's console. A file store that fails its probe is only logged.
 func (a *App) addServerDeps(ctx context.Context, c *services) error {
-	bucket, err := filestore.Open(ctx, c.cfg.BlobURL)
+	bucket, err := filestore.Open(ctx, c.cfg.BlobURL, c.cfg.Proxy)
 	if err != nil {
 		return fmt.Errorf("files at %s: %w", c.cfg.BlobURL, err)
 	}

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/maintenance/backup"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
 )
@@ -45,7 +46,7 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 func TestProbeFindsAVanishedFolder(t *testing.T) {
 	t.Parallel()
 	dir, now := t.TempDir(), time.Now()
-	bucket, err := filestore.Open(t.Context(), "file://"+dir)
+	bucket, err := filestore.Open(t.Context(), "file://"+dir, outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
 	s := &storage{cfg: config.Config{BlobURL: "file://" + dir}, bucket: bucket, now: func() time.Time { return now }}
@@ -67,7 +68,7 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	}
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
 	defer s3.Close()
-	bucket, err := filestore.Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL)
+	bucket, err := filestore.Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
 	var log strings.Builder

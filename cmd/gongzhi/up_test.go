@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/platform/outbound"
 )
 
 // The attachments' address is a URL, in which these folder names would mean something else unless they are escaped.
@@ -18,7 +19,7 @@ func TestAttachmentsStayInTheDataFolder(t *testing.T) {
 		u := &up{data: filepath.Join(t.TempDir(), name)}
 		cfg, _, err := u.prepareConfig(t.Context(), &embedded.Server{}, slog.New(slog.DiscardHandler))
 		require.NoError(t, err, name)
-		bucket, err := filestore.Open(t.Context(), cfg.BlobURL)
+		bucket, err := filestore.Open(t.Context(), cfg.BlobURL, outbound.Proxy{})
 		require.NoError(t, err, name)
 		require.NoError(t, filestore.Blobs{Bucket: bucket}.Put(t.Context(), "paper", []byte("text"), "text/plain"), name)
 		require.NoError(t, bucket.Close())

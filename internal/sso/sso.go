@@ -19,6 +19,8 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
 	"golang.org/x/sync/singleflight"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // Config is the client's registration with the provider.
@@ -42,7 +44,7 @@ type Provider struct {
 var ErrDown = errors.New("the identity provider does not answer")
 
 // New validates the configuration and returns a Provider.
-func New(c Config) (*Provider, error) {
+func New(c Config, proxy outbound.Proxy) (*Provider, error) {
 	u, err := url.Parse(c.Issuer)
 	claim, value, _ := strings.Cut(c.Create, "=")
 	switch {
@@ -53,7 +55,7 @@ func New(c Config) (*Provider, error) {
 	case c.Create != "" && c.Create != "yes" && (claim == "" || value == ""):
 		return nil, errors.New("GONGZHI_OIDC_CREATE 只能是 yes，或者写作 groups=gongzhi")
 	}
-	return &Provider{Config: c, client: &http.Client{Timeout: 5 * time.Second}}, nil
+	return &Provider{Config: c, client: &http.Client{Timeout: 5 * time.Second, Transport: proxy.Transport()}}, nil
 }
 
 // isSecureURL reports whether a URL is https, or http on the loopback address.

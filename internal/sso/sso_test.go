@@ -12,6 +12,8 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/coreos/go-oidc/v3/oidc/oidctest"
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // TestWrongTokens has what no honest provider sends. A real one is met in web/e2e/sso.spec.mjs.
@@ -29,7 +31,7 @@ func TestWrongTokens(t *testing.T) {
 	at := httptest.NewServer(mux)
 	defer at.Close()
 	keys.SetIssuer(at.URL)
-	p, err := New(Config{Issuer: at.URL, ClientID: "us", LoginClaim: "uid", Create: "groups=a"})
+	p, err := New(Config{Issuer: at.URL, ClientID: "us", LoginClaim: "uid", Create: "groups=a"}, outbound.Proxy{})
 	require.NoError(t, err)
 	a := Attempt{Secret: "s"}
 	token := func(key ed25519.PrivateKey, change claims) string {
@@ -75,7 +77,7 @@ func TestWrongTokens(t *testing.T) {
 
 	for name, c := range map[string]Config{"ISSUER": {Issuer: "http://sso.example.cn", ClientID: "us"}, "CLIENT_ID": {Issuer: at.URL},
 		"CREATE": {Issuer: at.URL, ClientID: "us", Create: "no"}} {
-		_, err = New(c)
+		_, err = New(c, outbound.Proxy{})
 		require.ErrorContains(t, err, name)
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/workplace"
 	"gongzhi/store/storetest"
 	mock "gongzhi/test/workplacetest"
@@ -49,7 +50,7 @@ func (v *vendor) after(d time.Duration) time.Time {
 func (v *vendor) fail(f mock.Faults) { v.With(func(s *mock.State) { s.Faults = f }) }
 
 func (v *vendor) app(t testing.TB) workplace.App {
-	app, err := workplace.New(v.config, nil, v.now)
+	app, err := workplace.New(v.config, outbound.Proxy{}, nil, v.now)
 	require.NoError(t, err)
 	return workplace.Unpaced(app)
 }
@@ -204,7 +205,7 @@ func TestCallsKeepTheRateLimit(t *testing.T) {
 	server := httptest.NewServer(s)
 	defer server.Close()
 	v.config.API = server.URL
-	app, err := workplace.New(v.config, nil, time.Now)
+	app, err := workplace.New(v.config, outbound.Proxy{}, nil, time.Now)
 	require.NoError(t, err)
 	for range 22 {
 		_, err := app.Roots(t.Context())

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // dingTalk is the client of an internal app (企业内部应用) of 钉钉.
@@ -52,8 +54,8 @@ var (
 	}
 )
 
-func newDingTalk(c Config, meter Meter, now func() time.Time) *dingTalk {
-	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, now), c, meter}
+func newDingTalk(c Config, proxy outbound.Proxy, meter Meter, now func() time.Time) *dingTalk {
+	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, proxy, now), c, meter}
 	d.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
 		err := d.callWithStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",

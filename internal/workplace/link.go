@@ -4,6 +4,8 @@ import (
 	"context"
 	"log/slog"
 	"time"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // Link is the installation's connection to its app. It is the notification channel, and it records failures for the operator.
@@ -45,10 +47,10 @@ type Store interface {
 }
 
 // Open validates the settings and returns a Link to the app that counts its charged calls in s. It does not call the vendor.
-func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
+func Open(c Config, proxy outbound.Proxy, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
 	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
 	var err error
-	l.App, err = New(c, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, formatYearMonth(now()))) }, now)
+	l.App, err = New(c, proxy, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, formatYearMonth(now()))) }, now)
 	return l, err
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/record"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
@@ -71,7 +72,7 @@ func (o *office) bind(user, account string) {
 // restart replaces the link by one that knows only what the store does.
 func (o *office) restart() {
 	var err error
-	o.link, err = workplace.Open(o.config, o.store.Store, "https://g.example/base", o.now, slog.New(slog.DiscardHandler))
+	o.link, err = workplace.Open(o.config, outbound.Proxy{}, o.store.Store, "https://g.example/base", o.now, slog.New(slog.DiscardHandler))
 	require.NoError(o.t, err)
 	workplace.Unpaced(o.link.App)
 }

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/outbound"
 )
 
 const (
@@ -42,9 +43,11 @@ type tokenResponse struct {
 	Seconds int    `json:"expires_in"`
 }
 
-func newTransport(v Vendor, perSecond int, now func() time.Time) *transport {
-	return &transport{vendor: v, now: now, pace: rate.NewLimiter(rate.Limit(perSecond), max(perSecond/4, 1)), lock: make(chan struct{}, 1),
-		client: &http.Client{Timeout: callTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+func newTransport(v Vendor, perSecond int, proxy outbound.Proxy, now func() time.Time) *transport {
+	client := &http.Client{Timeout: callTimeout, Transport: proxy.Transport(),
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	pace := rate.NewLimiter(rate.Limit(perSecond), max(perSecond/4, 1))
+	return &transport{vendor: v, client: client, pace: pace, now: now, lock: make(chan struct{}, 1)}
 }
 
 // accessToken returns the cached token, or a new one if that has expired or is the rejected one.

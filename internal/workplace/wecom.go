@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // weCom is the client of a self-built app (自建应用) of 企业微信, or of a private deployment with the same API.
@@ -38,8 +40,8 @@ var weComCodes = map[string]meaning{
 	"48002": noPermission, "60011": noPermission, "60020": untrustedIP,
 }
 
-func newWeCom(c Config, now func() time.Time) *weCom {
-	w := &weCom{newTransport(WeCom, weComPerSecond, now), c}
+func newWeCom(c Config, proxy outbound.Proxy, now func() time.Time) *weCom {
+	w := &weCom{newTransport(WeCom, weComPerSecond, proxy, now), c}
 	w.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
 		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}

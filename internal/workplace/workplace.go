@@ -7,6 +7,8 @@ package workplace
 import (
 	"context"
 	"time"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // Vendor is the kind of workplace app.
@@ -84,13 +86,13 @@ type Member struct {
 type Meter func(context.Context)
 
 // New validates the settings and returns the vendor's client without calling it. meter, which may be nil, counts charged calls.
-func New(c Config, meter Meter, now func() time.Time) (App, error) {
+func New(c Config, proxy outbound.Proxy, meter Meter, now func() time.Time) (App, error) {
 	c, err := c.withDefaults()
 	if err != nil {
 		return nil, err
 	}
 	if c.vendor() == DingTalk {
-		return newDingTalk(c, meter, now), nil
+		return newDingTalk(c, proxy, meter, now), nil
 	}
-	return newWeCom(c, now), nil
+	return newWeCom(c, proxy, now), nil
 }

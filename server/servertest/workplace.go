@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/workplace"
 	"gongzhi/server/workplaceapi"
 	"gongzhi/test/workplacetest"
@@ -25,7 +26,8 @@ func (w *World) Vendor(name string, members ...workplacetest.Member) *workplacet
 	server := httptest.NewServer(vendor)
 	w.T.Cleanup(server.Close)
 	link, err := workplace.Open(workplace.Config{Vendor: name, CorpID: workplacetest.CorpID, AgentID: strconv.Itoa(workplacetest.AgentID),
-		ClientID: workplacetest.ClientID, Secret: workplacetest.Secret, API: server.URL}, w.Store, w.App.PublicURL, w.App.Clock.Engine, slog.New(slog.DiscardHandler))
+		ClientID: workplacetest.ClientID, Secret: workplacetest.Secret, API: server.URL}, outbound.Proxy{}, w.Store, w.App.PublicURL,
+		w.App.Clock.Engine, slog.New(slog.DiscardHandler))
 	require.NoError(w.T, err)
 	w.App.Auth.Workplace, w.App.Auth.WorkplaceAccounts, FeatureOf[*workplaceapi.Service](w).Link = link, w.Store, link
 	return vendor

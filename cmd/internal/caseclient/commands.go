@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/record"
 )
 
@@ -54,9 +55,14 @@ func (o *options) newClient(c *cobra.Command) (*client, error) {
 	if err != nil {
 		return nil, err
 	}
+	proxy := outbound.Proxy{URL: o.getenv("GONGZHI_PROXY"), Except: o.getenv("GONGZHI_NO_PROXY")}
+	if err := proxy.Check(); err != nil {
+		return nil, err
+	}
 	read := func() (string, error) { return readToken(o.tokenFile, o.getenv) }
 	token, err := read()
-	web := &http.Client{Timeout: requestTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	web := &http.Client{Timeout: requestTimeout, Transport: proxy.Transport(),
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 

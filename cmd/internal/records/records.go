@@ -138,7 +138,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 			}
 			d.cfg.BlobURL = datadir.FilesURL(dir)
 		}
-		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, d.cfg.BlobURL); err != nil {
+		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, d.cfg.BlobURL, d.cfg.Proxy); err != nil {
 			return err
 		}
 		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, d.cfg)

@@ -25,18 +25,25 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if c.SMTPPace != "" && c.MailsPerMinute() < 1 {
 		errs = append(errs, errors.New("GONGZHI_SMTP_PER_MINUTE 须为正整数"))
 	}
-	allowed, err := channel.ParseAllowed(c.WebhookHosts)
-	if err != nil {
-		errs = append(errs, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err))
-	}
+	allowed, err := c.AllowedHosts()
+	errs = append(errs, err)
 	if allowed.Any() {
 		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
 	}
-	sms, err := c.newSMSSender()
+	sms, err := c.newSMSSender(allowed)
 	if sms != nil {
 		senders[notify.SMS] = sms
 	}
 	return senders, allowed, errors.Join(append(errs, err)...)
+}
+
+// AllowedHosts returns the hosts and internal networks that requests may go to, with the proxy that leads there.
+func (c Config) AllowedHosts() (channel.Allowed, error) {
+	allowed, err := channel.ParseAllowed(c.WebhookHosts)
+	if err != nil {
+		return allowed, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err)
+	}
+	return allowed.Through(c.Proxy), nil
 }
 
 // MailConfig returns the settings of the mail channel.
@@ -59,11 +66,11 @@ func (c Config) FileSMS() notify.Sender {
 }
 
 // newSMSSender returns the sender of text messages: the cloud provider if one is configured, and otherwise FileSMS, which may be nil.
-func (c Config) newSMSSender() (notify.Sender, error) {
+func (c Config) newSMSSender(allowed channel.Allowed) (notify.Sender, error) {
 	if c.SMS.Provider == "" && c.SMS.Account == "" {
 		return c.FileSMS(), nil
 	}
-	cloud, err := channel.NewCloudSMS(c.SMS, c.WebhookHosts, time.Now)
+	cloud, err := channel.NewCloudSMS(c.SMS, allowed, time.Now)
 	if err != nil {
 		return nil, err
 	}

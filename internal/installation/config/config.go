@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/installation/codec"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/sso"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure/catalog"
@@ -45,6 +46,7 @@ type Config struct {
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
 
 	TemporalAccess TemporalAccess
+	Proxy          outbound.Proxy   // GONGZHI_PROXY, GONGZHI_NO_PROXY: the way out for every HTTP request
 	OIDC           sso.Config       // GONGZHI_OIDC_…; without an issuer there are only passwords
 	Workplace      workplace.Config // GONGZHI_WORKPLACE_…: the app in 企业微信 or 钉钉
 
@@ -106,6 +108,8 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_METRICS_LISTEN", &c.MetricsListen, ""},
 		{"GONGZHI_BLOB_URL", &c.BlobURL, ""},
 		{"GONGZHI_TRUSTED_PROXIES", &c.TrustedProxies, ""},
+		{"GONGZHI_PROXY", &c.Proxy.URL, ""},
+		{"GONGZHI_NO_PROXY", &c.Proxy.Except, ""},
 		{"GONGZHI_PLAIN_HTTP", &c.PlainHTTP, ""},
 		{"GONGZHI_OIDC_ISSUER", &c.OIDC.Issuer, ""},
 		{"GONGZHI_OIDC_CLIENT_ID", &c.OIDC.ClientID, ""},
@@ -151,6 +155,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_SMS_SECRET", &c.SMS.Secret, ""},
 		{"GONGZHI_SMS_SIGN", &c.SMS.Sign, ""},
 		{"GONGZHI_SMS_COMPANY", &c.SMS.Company, ""},
+		{"GONGZHI_SMS_CERT_SHA256", &c.SMS.Fingerprint, ""},
 		{"GONGZHI_SMS_TEMPLATE_REMINDER", &c.SMS.Reminder, ""},
 		{"GONGZHI_SMS_TEMPLATE_RECEIVED", &c.SMS.Received, ""},
 		{"GONGZHI_SMS_TEMPLATE_RESULT", &c.SMS.Result, ""},
@@ -218,7 +223,7 @@ func (c Config) Check(server, worker bool) error {
 	}
 	_, tlsErr := c.TemporalAccess.TLSConfig()
 	_, providerErr := c.IdentityProvider()
-	errs = append(errs, tlsErr, c.checkWorkplace(), providerErr)
+	errs = append(errs, tlsErr, c.Proxy.Check(), c.checkWorkplace(), providerErr)
 	for _, v := range c.variables() {
 		if slices.Contains([]*string{&c.PlainHTTP, &c.TemporalSearch, &c.WorkerVersions}, v.value) && *v.value != "" && *v.value != "yes" {
 			errs = append(errs, errors.New(v.name+" 只能是 yes"))
@@ -256,7 +261,7 @@ func (c Config) IdentityProvider() (*sso.Provider, error) {
 	if c.OIDC.Issuer+c.OIDC.ClientID == "" {
 		return nil, nil
 	}
-	return sso.New(c.OIDC)
+	return sso.New(c.OIDC, c.Proxy)
 }
 
 // minAuditDays covers any six calendar months, the retention that 网络安全法 requires of logs.

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 func TestAStoreAtAnAddressByNumber(t *testing.T) {
@@ -23,7 +25,7 @@ func TestAStoreAtAnAddressByNumber(t *testing.T) {
 		}
 	}))
 	defer s3.Close()
-	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL)
+	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
 	require.NoError(t, Probe(t.Context(), bucket))
 	require.NoError(t, bucket.Close())

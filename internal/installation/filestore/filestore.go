@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/md5"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
@@ -25,12 +24,13 @@ import (
 
 	"gongzhi/internal/platform/durable"
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/procedure"
 )
 
 // Open opens the bucket of the attachments. In a folder, a file is first written beside its final name: from the system's temporary
 // folder, which is the default, it could not be renamed into another mount.
-func Open(ctx context.Context, address string) (*blob.Bucket, error) {
+func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Bucket, error) {
 	u, err := url.Parse(address)
 	if err != nil {
 		return nil, fmt.Errorf("GONGZHI_BLOB_URL：%w", err)
@@ -56,7 +56,12 @@ func Open(ctx context.Context, address string) (*blob.Bucket, error) {
 		}
 	}
 	u.RawQuery = q.Encode()
-	return blob.OpenBucket(ctx, u.String())
+	bucket, err := blob.OpenBucket(ctx, u.String())
+	if err != nil {
+		return nil, err
+	}
+	configureS3(bucket, proxy)
+	return bucket, nil
 }
 
 // needsPathStyle says whether an endpoint cannot have the bucket's name before its host: an IP address, or a name without a domain.
@@ -86,8 +91,7 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 	ctx, discard := context.WithCancel(ctx)
 	defer discard()
 	var file *os.File
-	sum := md5.Sum(content) // by which an object store notices what was damaged on the way
-	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{ContentType: cmp.Or(contentType, "application/octet-stream"), ContentMD5: sum[:],
+	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{ContentType: cmp.Or(contentType, "application/octet-stream"),
 		BeforeWrite: func(as func(any) bool) error { as(&file); return nil }})
 	if err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gocloud.dev/blob"
 
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/procedure"
 )
 
@@ -19,7 +20,7 @@ import (
 func TestFilesAreMadeInTheirFolder(t *testing.T) {
 	folder := t.TempDir()
 	t.Setenv("TMPDIR", filepath.Join(folder, "none"))
-	bucket, err := Open(t.Context(), "file://"+folder)
+	bucket, err := Open(t.Context(), "file://"+folder, outbound.Proxy{})
 	require.NoError(t, err)
 	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), "a", []byte("text"), "text/plain"))
 	require.NoError(t, bucket.Close())
@@ -34,7 +35,7 @@ func TestFilesAreMadeInTheirFolder(t *testing.T) {
 func TestChangedFile(t *testing.T) {
 	t.Parallel()
 	folder := t.TempDir()
-	bucket, err := Open(t.Context(), "file://"+folder)
+	bucket, err := Open(t.Context(), "file://"+folder, outbound.Proxy{})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, bucket.Close()) }()
 	const key = "982d9e3eb996f559e633f4d194def3761d909f5a3b647d1a851fead67c32c9d1" // SHA-256 of text
@@ -60,10 +61,24 @@ func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
 	}))
 	defer s3.Close()
 	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
-		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more)
+		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more, outbound.Proxy{})
 		require.NoError(t, err)
 		err = Probe(t.Context(), bucket)
 		require.Equal(t, works, err == nil, "%s: %v", more, err)
 		require.NoError(t, bucket.Close())
 	}
+}
+
+func TestAnUploadCarriesItsMD5(t *testing.T) {
+	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+		t.Setenv(name, value)
+	}
+	sums := make(chan string, 1)
+	s3 := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { sums <- r.Header.Get("Content-MD5") }))
+	defer s3.Close()
+	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
+	require.NoError(t, err)
+	defer bucket.Close()
+	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), "key", []byte("abc"), "text/plain"))
+	require.Equal(t, "kAFQmDzST7DWlj99KOF/cg==", <-sums)
 }

@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
@@ -104,7 +105,7 @@ func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Ta
 
 func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
-	if err := integrity.VerifyAll(ctx, &details, s, ""); err != nil {
+	if err := integrity.VerifyAll(ctx, &details, s, "", outbound.Proxy{}); err != nil {
 		c.addError("记录：%w。是哪些，见命令 verify all", err)
 		return
 	}

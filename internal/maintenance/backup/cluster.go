@@ -160,7 +160,7 @@ func openClusterFiles(ctx context.Context, c config.Config) (*blob.Bucket, error
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") || c.BlobURL == "" {
 		return nil, errors.New("要设置 GONGZHI_DATABASE_URL（postgres://…）和 GONGZHI_BLOB_URL")
 	}
-	bucket, err := filestore.Open(ctx, c.BlobURL)
+	bucket, err := filestore.Open(ctx, c.BlobURL, c.Proxy)
 	return bucket, doctor.ExplainAddress(c, err, "GONGZHI_BLOB_URL", c.BlobURL)
 }
 
@@ -305,7 +305,7 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 	c.checkCounts(ctx, record, m)
 	err = c.migrateAndCheckStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
-		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL); err != nil {
+		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL, c.cfg.Proxy); err != nil {
 			c.addError("记录和附件：%w", err)
 		}
 	})

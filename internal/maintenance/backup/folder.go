@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/internal/platform/durable"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 	"gongzhi/store/stores"
@@ -198,7 +199,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	c.printManifest(a.Manifest)
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
-		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir)); err != nil {
+		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), outbound.Proxy{}); err != nil {
 			c.addError("记录和附件：%w", err)
 		}
 	})

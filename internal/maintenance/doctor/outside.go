@@ -100,7 +100,7 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 			return Findingf(Warning, "还没有这个目录，启动时建立。已经有过附件的，请从备份恢复")
 		}
 	}
-	bucket, err := filestore.Open(ctx, e.Config.BlobURL)
+	bucket, err := filestore.Open(ctx, e.Config.BlobURL, e.Config.Proxy)
 	if err != nil {
 		return Explain(err, setting)
 	}
@@ -176,7 +176,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 }
 
 func (e *examination) checkIdentityProvider(ctx context.Context) Finding {
-	p, err := sso.New(e.Config.OIDC)
+	p, err := sso.New(e.Config.OIDC, e.Config.Proxy)
 	if err != nil {
 		return Findingf(Failed, "%v", err)
 	}
@@ -204,7 +204,11 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 		return Findingf(Failed, "没有设置 GONGZHI_SMS_PROVIDER，发不了测试短信")
 	}
 	settings.Timeout = e.Limit
-	s, err := channel.NewCloudSMS(settings, e.Config.WebhookHosts, time.Now)
+	allowed, err := e.Config.AllowedHosts()
+	if err != nil {
+		return Findingf(Failed, "%v", err)
+	}
+	s, err := channel.NewCloudSMS(settings, allowed, time.Now)
 	if err != nil {
 		return Findingf(Failed, "%v", err)
 	}
@@ -226,7 +230,7 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 // workplaceChecks returns the check of the app in 企业微信 or 钉钉. checkSettings reports wrong settings.
 func (e *examination) workplaceChecks() []Check {
 	c := e.Config.Workplace
-	app, err := workplace.New(c, nil, time.Now)
+	app, err := workplace.New(c, e.Config.Proxy, nil, time.Now)
 	if err != nil {
 		return nil
 	}

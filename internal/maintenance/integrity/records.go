@@ -10,13 +10,14 @@ import (
 	"gocloud.dev/gcerrors"
 
 	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 )
 
 // VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there. It prints faults, then fails.
-func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string) error {
+func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string, proxy outbound.Proxy) error {
 	wrong := 0
 	say := func(format string, args ...any) {
 		wrong++
@@ -47,7 +48,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	judge("管理记录", auditEntries, err)
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
 	if filesAt != "" {
-		n, err := verifyFiles(ctx, s, filesAt, say)
+		n, err := verifyFiles(ctx, s, filesAt, proxy, say)
 		if err != nil {
 			return fmt.Errorf("附件读不出来：%w", err)
 		}
@@ -62,12 +63,12 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 }
 
 // verifyFiles calls say for each missing or altered attachment in the file store whose URL is at, and returns how many it checked.
-func verifyFiles(ctx context.Context, s *stores.Store, at string, say func(string, ...any)) (int, error) {
+func verifyFiles(ctx context.Context, s *stores.Store, at string, proxy outbound.Proxy, say func(string, ...any)) (int, error) {
 	files, err := s.CaseFiles(ctx)
 	if err != nil || len(files) == 0 {
 		return 0, err
 	}
-	bucket, err := filestore.Open(ctx, at)
+	bucket, err := filestore.Open(ctx, at, proxy)
 	if err != nil {
 		return 0, err
 	}

@@ -123,7 +123,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 // verify checks the hash chains, the attachments at the URL filesAt and the poll ledgers (against the checkpoint folders given and
 // the cluster's), and prints the faults. whole is true if there are none; an error means that the check could not be completed.
 func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
-	broken := integrity.VerifyAll(ctx, m.out, s, filesAt)
+	broken := integrity.VerifyAll(ctx, m.out, s, filesAt, m.cfg.Proxy)
 	if broken != nil {
 		m.printf("%v", broken)
 	}

@@ -158,7 +158,7 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	if err := doctor.CheckWritableFolder(m.cfg.CheckpointDir, true); m.cfg.CheckpointDir != "" && err != nil {
 		return fmt.Errorf("GONGZHI_CHECKPOINT_DIR 指的地方不能存放检查点：%w", err)
 	}
-	bucket, err := filestore.Open(ctx, m.cfg.BlobURL)
+	bucket, err := filestore.Open(ctx, m.cfg.BlobURL, m.cfg.Proxy)
 	if err == nil {
 		defer bucket.Close()
 		err = filestore.Probe(ctx, bucket)

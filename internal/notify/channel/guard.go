@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"gongzhi/internal/platform/outbound"
 )
 
 // Allowed is the allowlist of webhook destinations, which prevents SSRF. A host is allowed by name; its resolved
@@ -19,6 +21,13 @@ type Allowed struct {
 	hosts    map[string]bool // host, or host:port
 	plain    map[string]bool // the hosts that may use http
 	networks []netip.Prefix  // internal networks that may be reached
+	proxy    outbound.Proxy
+}
+
+// Through returns the same list, whose clients use a proxy.
+func (a Allowed) Through(p outbound.Proxy) Allowed {
+	a.proxy = p
+	return a
 }
 
 // ParseAllowed parses a list such as "robot.example.cn, http://10.1.2.3:8080, 10.1.2.0/24": hosts (https unless they
@@ -78,18 +87,6 @@ var errInternalAddress = errors.New("地址属于内部网络，已拒绝")
 // IsInternalAddress reports whether a request was refused because its host resolves to an address of the inner network.
 func IsInternalAddress(err error) bool { return errors.Is(err, errInternalAddress) }
 
-// reservedNetworks are the special-purpose networks that webhooks may not reach, besides those that netip recognises.
-var reservedNetworks = func() []netip.Prefix {
-	var list []netip.Prefix
-	for _, s := range []string{
-		"0.0.0.0/8", "100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "240.0.0.0/4",
-		"64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23", "2001:db8::/32", "2002::/16", "fec0::/10",
-	} {
-		list = append(list, netip.MustParsePrefix(s))
-	}
-	return list
-}()
-
 // metadataAddresses are the clouds' instance metadata services. The allowlist cannot open them.
 var metadataAddresses = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
 
@@ -100,31 +97,42 @@ func (a Allowed) canReach(ip netip.Addr) bool {
 	if slices.Contains(metadataAddresses, ip) {
 		return false
 	}
-	return slices.ContainsFunc(a.networks, contains) || ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(reservedNetworks, contains)
+	return slices.ContainsFunc(a.networks, contains) || !outbound.IsInternal(ip)
 }
 
-// checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot bypass the allowlist.
-func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
-	to, err := netip.ParseAddrPort(address)
-	if err != nil || !a.canReach(to.Addr()) {
+// checkAddress refuses an address that canReach does not allow.
+func (a Allowed) checkAddress(ip netip.Addr) error {
+	if !a.canReach(ip) {
 		return errInternalAddress
 	}
 	return nil
 }
 
+// checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot bypass the allowlist.
+func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
+	to, err := netip.ParseAddrPort(address)
+	if err != nil {
+		return errInternalAddress
+	}
+	return a.checkAddress(to.Addr())
+}
+
 // Client returns an HTTP client that connects only where canReach allows. It checks no host names: callers must call Check first.
 func (a Allowed) Client() *http.Client { return a.newClient(nil) }
 
-// newClient returns a client that connects only where canReach allows. It uses no redirect or proxy, which would bypass the checks.
+// newClient returns a client that connects only where canReach allows. It follows no redirect and ignores HTTPS_PROXY, which would
+// bypass the checks. Through the configured proxy, only the addresses that this machine can resolve are checked.
 func (a Allowed) newClient(resolver *net.Resolver) *http.Client {
 	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.checkDialAddress, Resolver: resolver}
+	transport := &http.Transport{
+		DialContext:         dialer.DialContext,
+		TLSHandshakeTimeout: requestTimeout, ResponseHeaderTimeout: requestTimeout, MaxResponseHeaderBytes: 32 << 10,
+		MaxIdleConnsPerHost: 1, IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true,
+	}
+	a.proxy.Apply(transport, a.checkAddress)
 	return &http.Client{
 		Timeout:       requestTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
-			DialContext:         dialer.DialContext,
-			TLSHandshakeTimeout: requestTimeout, ResponseHeaderTimeout: requestTimeout, MaxResponseHeaderBytes: 32 << 10,
-			MaxIdleConnsPerHost: 1, IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true,
-		},
+		Transport:     transport,
 	}
 }

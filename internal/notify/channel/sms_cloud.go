@@ -30,6 +30,8 @@ type CloudSMSConfig struct {
 	Company  string // mas: ecName
 	// The codes of the approved templates at 阿里云.
 	Reminder, Received, Result string
+	// Fingerprint is the SHA-256 of the provider's certificate. If it is set, that certificate alone is trusted, whatever its issuer and name.
+	Fingerprint string
 
 	Timeout time.Duration // of one request; 0: smsTimeout
 }
@@ -69,9 +71,9 @@ type CloudSMS struct {
 	client   *http.Client
 }
 
-// NewCloudSMS validates c and returns its SMS channel. A provider at a private address must have its network listed in hosts
+// NewCloudSMS validates c and returns its SMS channel. A provider at a private address must have its network listed in allowed
 // (GONGZHI_WEBHOOK_HOSTS); a public one needs no entry. now returns the real time, for signatures.
-func NewCloudSMS(c CloudSMSConfig, hosts string, now func() time.Time) (*CloudSMS, error) {
+func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*CloudSMS, error) {
 	s := &CloudSMS{}
 	required := [][2]string{{"ACCOUNT", c.Account}, {"SECRET", c.Secret}, {"SIGN", c.Sign}}
 	switch c.Provider {
@@ -101,15 +103,16 @@ func NewCloudSMS(c CloudSMSConfig, hosts string, now func() time.Time) (*CloudSM
 	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
 		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
 	}
-	allowed, err := ParseAllowed(hosts)
+	pinned, err := pinCertificate(c.Fingerprint)
 	if err != nil {
-		return nil, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err)
+		return nil, err
 	}
 	s.address, s.client = c.URL, allowed.Client()
 	s.client.Timeout = cmp.Or(c.Timeout, smsTimeout)
 	if t, ok := s.client.Transport.(*http.Transport); ok {
 		// On a reused connection that the provider has just closed, nobody could tell whether a request had arrived.
 		t.ResponseHeaderTimeout, t.DisableKeepAlives = s.client.Timeout, true
+		t.TLSClientConfig = pinned
 	}
 	return s, nil
 }
@@ -214,6 +217,9 @@ func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 func (s *CloudSMS) connectionError(err error) error {
 	if errors.Is(err, errInternalAddress) {
 		return &retry.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
+	}
+	if seen := refusedFingerprint(err); seen != "" {
+		return fmt.Errorf("连不上%s：%s。它的 SHA-256 指纹是 %s，向对方核实以后可以写进 GONGZHI_SMS_CERT_SHA256", s.title, netfault.Of(err), seen)
 	}
 	if cause := netfault.Of(err); cause != "" {
 		return fmt.Errorf("连不上%s：%s", s.title, cause)

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -105,7 +106,9 @@ func (s *smsServer) config(provider string) CloudSMSConfig {
 // sendThree sends one message of each text, and describes the outcomes.
 func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string, first error) {
 	t.Helper()
-	s, err := NewCloudSMS(c, hosts, time.Now)
+	allowed, err := ParseAllowed(hosts)
+	require.NoError(t, err)
+	s, err := NewCloudSMS(c, allowed, time.Now)
 	require.NoError(t, err)
 	var parcels []notify.Parcel
 	for i, kind := range []notify.Kind{notify.Red, notify.Received, notify.Progress} {
@@ -197,7 +200,29 @@ func TestCloudSMSNamesWhatIsMissing(t *testing.T) {
 		"GONGZHI_SMS_URL、GONGZHI_SMS_COMPANY": {Provider: "mas", Account: "a", Secret: "s", Sign: "s"},
 		"/sms/submit":                         {Provider: "mas", Account: "a", Secret: "s", Sign: "s", Company: "c", URL: "https://mas.example"},
 	} {
-		_, err := NewCloudSMS(c, "", time.Now)
+		_, err := NewCloudSMS(c, Allowed{}, time.Now)
 		require.ErrorContains(t, err, want)
 	}
+}
+
+func TestAPinnedCertificateAloneIsTrusted(t *testing.T) {
+	t.Parallel()
+	provider := newSMSServer(t, nil)
+	secure := httptest.NewTLSServer(provider.Config.Handler)
+	defer secure.Close()
+	c, own := provider.config("mas"), fingerprintOf(secure.Certificate())
+	c.URL = secure.URL + "/sms/submit"
+	for _, c.Fingerprint = range []string{"", strings.Repeat("0", 64)} {
+		_, err := sendThree(t, c, loopback)
+		require.ErrorContains(t, err, own, "the operator is told what to verify")
+	}
+	require.Empty(t, provider.taken())
+
+	c.Fingerprint = strings.ToUpper(own[:2] + ":" + own[2:])
+	outcomes, _ := sendThree(t, c, loopback)
+	require.Equal(t, []string{"sent", "sent", "sent"}, outcomes)
+
+	c.Fingerprint = own[:40]
+	_, err := NewCloudSMS(c, Allowed{}, time.Now)
+	require.ErrorContains(t, err, "GONGZHI_SMS_CERT_SHA256")
 }

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/platform/retry"
 )
 
@@ -205,6 +206,8 @@ func explainRequestError(err error) error {
 	switch {
 	case errors.Is(err, errInternalAddress):
 		return &retry.PermanentError{Reason: "机器人" + errInternalAddress.Error()}
+	case netfault.Of(err).IsOfProxy():
+		return errors.New("机器人连接不上：" + string(netfault.Of(err)))
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return errors.New("机器人在 5 秒内没有回答")
 	case errors.As(err, new(*net.DNSError)):

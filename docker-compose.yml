@@ -1,14 +1,62 @@
-# A cluster on one machine. Secrets come from .env, which is not in the repository:
+# A cluster on one machine, for Compose 2.24 or later. See docs/handbook/compose.md.
 #
 #   deploy/new-secrets        writes .env with random passwords, once
-#   docker compose up --build
+#   docker compose up -d --build
 #
-# .env may also set VERSION, which names the image and is what the programs report, and the settings that are passed on below.
+# Every setting goes into .env, and this file needs no change. .env may also set VERSION, which names the image and is what the programs
+# report. The programs trust the certificates (PEM) in the folder certs.
 #
-# Only the server can be reached, and only from this machine: put a proxy with TLS before it. To look at Temporal's own
-# console, which has no login, add -f docker-compose.yml -f deploy/compose.temporal-ui.yml.
+# Only the server can be reached, and only from this machine: put a proxy with TLS before it.
 
 name: gongzhi
+
+x-dotenv: &dotenv
+  - { path: .env, required: false }
+
+# What server, worker and backup get on top of .env. An empty value withholds that line of .env from the service.
+x-installation: &installation
+  POSTGRES_PASSWORD: ""
+  TEMPORAL_DB_PASSWORD: ""
+  GONGZHI_DB_PASSWORD: ""
+  GONGZHI_PORT: ""
+  GONGZHI_TEMPORAL_DATABASE_URL: ""
+  GONGZHI_TEMPORAL_VISIBILITY_URL: ""
+  # These three come as files, which docker inspect does not show. Keep a copy of .env: what the keys encrypt is lost with them.
+  GONGZHI_DATABASE_URL: ""
+  GONGZHI_DATABASE_URL_FILE: /run/secrets/gongzhi_database_url
+  GONGZHI_PAYLOAD_KEY: ""
+  GONGZHI_PAYLOAD_KEY_FILE: /run/secrets/gongzhi_payload_key
+  GONGZHI_BALLOT_KEY: ""
+  GONGZHI_BALLOT_KEY_FILE: /run/secrets/gongzhi_ballot_key
+  GONGZHI_BLOB_URL: ${GONGZHI_BLOB_URL:-file:///var/lib/gongzhi}
+  SSL_CERT_DIR: /etc/ssl/certs:/etc/gongzhi/certs
+
+# What server and worker get besides.
+x-running: &running
+  GONGZHI_BACKUP_PASSPHRASE: ""
+  GONGZHI_BACKUP_PASSPHRASE_FILE: ""
+  GONGZHI_TEMPORAL_ADDRESS: temporal:7233
+  GONGZHI_TEMPORAL_NAMESPACE: gongzhi
+  # Keeps the last signed state of each running vote, by which an older copy of the database is noticed. Its volume is never put back
+  # from a backup.
+  GONGZHI_CHECKPOINT_DIR: /var/lib/gongzhi-checkpoints
+  # Metrics and health. The port is published nowhere.
+  GONGZHI_METRICS_LISTEN: 0.0.0.0:9464
+  # These may also come from the shell or from --env-file. A new setting needs no line here.
+  GONGZHI_PUBLIC_URL:
+  GONGZHI_TRUSTED_PROXIES:
+  GONGZHI_FRAME_ORIGINS:
+  GONGZHI_WITNESSES:
+  GONGZHI_NOTICE_NUMBERS:
+  GONGZHI_SMS_DIR:
+  GONGZHI_SMS_FILE:
+  GONGZHI_RECORD_DAYS:
+  GONGZHI_PRIVATE_DAYS:
+  GONGZHI_PHONE_DAYS:
+  GONGZHI_ROLL_DAYS:
+  GONGZHI_BACKUP_ALERT_HOURS:
+  GONGZHI_TEMPORAL_SEARCH:
+  GONGZHI_WORKER_VERSIONS:
 
 services:
   postgres:
@@ -129,54 +177,18 @@ services:
     depends_on: &ready
       migrate: { condition: service_completed_successfully }
       temporal-namespace: { condition: service_completed_successfully }
+    env_file: *dotenv
     environment:
-      <<: &settings
-        GONGZHI_DATABASE_URL_FILE: /run/secrets/gongzhi_database_url
-        # Encrypts what goes through Temporal. Losing it makes running cases unreadable: keep a copy of .env.
-        GONGZHI_PAYLOAD_KEY_FILE: /run/secrets/gongzhi_payload_key
-        # Personal codes and checkpoints of votes come from it. Losing it ends every running vote: keep a copy of .env.
-        GONGZHI_BALLOT_KEY_FILE: /run/secrets/gongzhi_ballot_key
-        GONGZHI_TEMPORAL_ADDRESS: temporal:7233
-        GONGZHI_TEMPORAL_NAMESPACE: gongzhi
-        # yes: Temporal's console finds new cases by unit, stage and last day.
-        GONGZHI_TEMPORAL_SEARCH: ${GONGZHI_TEMPORAL_SEARCH:-}
-        # yes: only the workers of one VERSION get work, for an upgrade without a stop.
-        GONGZHI_WORKER_VERSIONS: ${GONGZHI_WORKER_VERSIONS:-}
-        GONGZHI_BLOB_URL: file:///var/lib/gongzhi
-        # Under which residents reach the votes: printed on letters, and the start of links in messages. Its path is the base path.
-        GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
-        # Portals that may show the pages in a frame: https://portal.example.cn, comma-separated.
-        GONGZHI_FRAME_ORIGINS: ${GONGZHI_FRAME_ORIGINS:-}
-        # Where text messages are written for a gateway: /var/lib/gongzhi-sms, which is the volume sms, or a file in it.
-        GONGZHI_SMS_DIR: ${GONGZHI_SMS_DIR:-}
-        GONGZHI_SMS_FILE: ${GONGZHI_SMS_FILE:-}
-        # How this place numbers the notices of an election, where it does so differently: result=17,leaders=17-1.
-        GONGZHI_NOTICE_NUMBERS: ${GONGZHI_NOTICE_NUMBERS:-}
-        # How many days the record of what is done outside of cases is kept; at least 184.
-        GONGZHI_RECORD_DAYS: ${GONGZHI_RECORD_DAYS:-}
-        # How many days after its case has ended the telephones on a roll are erased, and the names; 0: never.
-        GONGZHI_PRIVATE_DAYS: ${GONGZHI_PRIVATE_DAYS:-}
-        GONGZHI_PHONE_DAYS: ${GONGZHI_PHONE_DAYS:-}
-        GONGZHI_ROLL_DAYS: ${GONGZHI_ROLL_DAYS:-}
-        # Also keeps the last signed state of each running vote: an older copy of the database is then known for one. Its volume is
-        # never put back from a backup.
-        GONGZHI_CHECKPOINT_DIR: /var/lib/gongzhi-checkpoints
-        # Measures and health, for machines that watch: the port is published nowhere.
-        GONGZHI_METRICS_LISTEN: 0.0.0.0:9464
+      <<: [*installation, *running]
       GONGZHI_LISTEN: 0.0.0.0:8080
-      # The port is published on this machine's loopback only. Behind a proxy with TLS: remove this, name the proxy in
-      # GONGZHI_TRUSTED_PROXIES.
-      GONGZHI_PLAIN_HTTP: "yes"
-      GONGZHI_TRUSTED_PROXIES: ${GONGZHI_TRUSTED_PROXIES:-}
-      # Who else gets the signed states of votes: folders, https and mail addresses, comma-separated.
-      GONGZHI_WITNESSES: ${GONGZHI_WITNESSES:-}
-      # After how many hours without a good backup health and the alerts warn; 0: never.
-      GONGZHI_BACKUP_ALERT_HOURS: ${GONGZHI_BACKUP_ALERT_HOURS:-}
+      # The port is published on this machine's loopback only. Behind a proxy with TLS, .env says no.
+      GONGZHI_PLAIN_HTTP: ${GONGZHI_PLAIN_HTTP-yes}
     secrets: [gongzhi_database_url, gongzhi_payload_key, gongzhi_ballot_key]
-    volumes:
+    volumes: &volumes
       - blobs:/var/lib/gongzhi
       - checkpoints:/var/lib/gongzhi-checkpoints
       - sms:/var/lib/gongzhi-sms
+      - ./certs:/etc/gongzhi/certs:ro
     networks: [data, engine, front]
     ports:
       # For several servers (--scale server=2), GONGZHI_PORT is a range: 8080-8081.
@@ -198,13 +210,18 @@ services:
     command: [gongzhi-worker]
     restart: unless-stopped
     depends_on: *ready
-    environment: *settings
+    env_file: *dotenv
+    environment:
+      <<: [*installation, *running]
+      # A worker signs nobody in and opens no attachment.
+      GONGZHI_OIDC_CLIENT_SECRET: ""
+      GONGZHI_OIDC_CLIENT_SECRET_FILE: ""
+      AWS_SECRET_ACCESS_KEY: ""
+      AWS_SESSION_TOKEN: ""
     secrets: [gongzhi_database_url, gongzhi_payload_key, gongzhi_ballot_key]
-    volumes:
-      - blobs:/var/lib/gongzhi
-      - checkpoints:/var/lib/gongzhi-checkpoints
-      - sms:/var/lib/gongzhi-sms
-    networks: [data, engine]
+    volumes: *volumes
+    # It sends the mail, text messages and webhooks.
+    networks: [data, engine, front]
     healthcheck:
       test:
         - CMD
@@ -216,7 +233,7 @@ services:
       retries: 12
       start_period: 30s
 
-  # Runs only when it is asked for: docs/handbook/backup.md.
+  # Runs only when it is asked for: docs/handbook/compose.md.
   backup:
     profiles: [backup]
     image: gongzhi-backup:${VERSION:-local}
@@ -226,19 +243,28 @@ services:
     entrypoint: [/bin/sh, /deploy/backup.sh]
     depends_on:
       postgres: { condition: service_healthy }
+    env_file: *dotenv
     environment:
-      GONGZHI_DATABASE_URL_FILE: /run/secrets/gongzhi_database_url
-      GONGZHI_BLOB_URL: file:///var/lib/gongzhi
       # The keys are tried on the backup. They are not written into it.
-      GONGZHI_PAYLOAD_KEY_FILE: /run/secrets/gongzhi_payload_key
-      GONGZHI_BALLOT_KEY_FILE: /run/secrets/gongzhi_ballot_key
-      # A file in the container, mounted with -v. Empty: backups are not encrypted.
-      GONGZHI_BACKUP_PASSPHRASE_FILE: ${GONGZHI_BACKUP_PASSPHRASE_FILE:-}
+      <<: *installation
+      # A file in the container, mounted with -v.
+      GONGZHI_BACKUP_PASSPHRASE_FILE:
+      # A backup signs nobody in and sends no message.
+      GONGZHI_OIDC_CLIENT_SECRET: ""
+      GONGZHI_OIDC_CLIENT_SECRET_FILE: ""
+      GONGZHI_SMTP_PASSWORD: ""
+      GONGZHI_SMTP_PASSWORD_FILE: ""
+      GONGZHI_SMS_SECRET: ""
+      GONGZHI_SMS_SECRET_FILE: ""
+      GONGZHI_WORKPLACE_SECRET: ""
+      GONGZHI_WORKPLACE_SECRET_FILE: ""
     secrets: [gongzhi_database_url, temporal_db_password, gongzhi_payload_key, gongzhi_ballot_key]
     volumes:
       - blobs:/var/lib/gongzhi
       - ./deploy/temporal:/deploy:ro
-    networks: [data]
+      - ./certs:/etc/gongzhi/certs:ro
+    # The attachments may be in an object store.
+    networks: [data, front]
 
 # Passwords have no defaults: without .env, Compose says which is missing and starts nothing.
 secrets:

@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -21,6 +22,7 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/jobs"
+	"gongzhi/internal/maintenance/doctor"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/procedure"
 	"gongzhi/server"
@@ -197,6 +199,9 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	}
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
 		Catalog: a.kinds.all(), KeepAudit: cfg.AuditRetention()})
+	if _, worded := errors.AsType[*procedure.Error](err); err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {
+		return nil, fmt.Errorf("数据库：%w", doctor.ExplainAddress(cfg, err, "GONGZHI_DATABASE_URL", cfg.DatabaseURL))
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -240,7 +245,7 @@ func listen(address string) (net.Listener, error) {
 		return nil, fmt.Errorf("%s 已被另一个程序占用，请换一个地址：gongzhi up --listen 127.0.0.1:8081，"+
 			"make run LISTEN=127.0.0.1:8081，或设置 GONGZHI_LISTEN（listen.busy）", address)
 	case err != nil:
-		return nil, fmt.Errorf("listen on %s: %w", address, err)
+		return nil, fmt.Errorf("不能监听 %s：%s", address, doctor.ExplainListen(err, "监听地址").Describe(nil))
 	}
 	return l, nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/features/purchases"
+	"gongzhi/internal/installation/backupfile"
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/jobs"
@@ -139,7 +140,7 @@ func (a *App) BackUpDaily(f backup.Folder) {
 		}
 		// The next attempt is an hour later, so the setting reports the failure until then.
 		a.log.ErrorContext(ctx, "backup failed", "error", err)
-		return a.Store.SaveSetting(ctx, backup.FailedSetting, time.Now().Format(time.RFC3339Nano))
+		return a.Store.SaveSetting(ctx, backupfile.FailedSetting, time.Now().Format(time.RFC3339Nano))
 	}
 	a.startJobs(jobs.Job{Name: "backup", Title: "定时备份", Every: 20 * time.Second, AtStart: true, StalledAfter: 12 * time.Hour, Run: run})
 }

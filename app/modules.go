@@ -49,9 +49,9 @@ func (c *services) buildPolls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
 		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.signal, CheckpointDirs: c.cfg.CheckpointDirs(),
 		Hooks: catalog.PollHooks(c.intakeReads)}
-	senders, allowed, err := c.cfg.Senders(c.log)
-	if err == nil && c.blobs != nil { // only a server sends checkpoints
-		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
+	var err error
+	if c.blobs != nil { // only a server sends checkpoints
+		d.Witnesses, err = c.newWitnesses()
 	}
 	m, reads := polls.New(d)
 	c.intakeReads.Votes = reads

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"gongzhi/activities"
+	"gongzhi/internal/features/polls"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
@@ -70,6 +72,19 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 		}
 	}
 	return n, err
+}
+
+// newWitnesses returns the configured recipients of the checkpoints of votes.
+func (c *services) newWitnesses() (witnesses []ballot.Witness, _ error) {
+	senders, _, err := c.cfg.Senders(c.log)
+	if err != nil {
+		return nil, err
+	}
+	addresses, err := c.cfg.WitnessList()
+	for _, address := range addresses {
+		witnesses = append(witnesses, polls.NewWitness(polls.WitnessAddress(address), senders))
+	}
+	return witnesses, err
 }
 
 // failedDeliveries reads the deliveries that were given up, for the detector of undelivered messages.

@@ -31,7 +31,7 @@ func TestSenders(t *testing.T) {
 	good.DatabaseURL, good.TemporalAddress, good.BallotKey = "sqlite:/x", "h:1", strings.Repeat("0a", 32)
 	require.NoError(t, good.Check(false, true))
 	for name, spoil := range map[string]func(*config.Config){
-		"GONGZHI_SMTP：":          func(c *config.Config) { c.SMTPFrom = "" },
+		"GONGZHI_SMTP_FROM":      func(c *config.Config) { c.SMTPFrom = "" },
 		"邮件服务器":                  func(c *config.Config) { c.SMTPAddress = "mail.example.cn" },
 		"邮件加密方式":                 func(c *config.Config) { c.SMTPTLS = "yes" },
 		"GONGZHI_WEBHOOK_HOSTS：": func(c *config.Config) { c.WebhookHosts = "https://robot.example/send" },

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"strings"
 	"time"
 
 	"go.temporal.io/sdk/client"
@@ -19,6 +18,7 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/jobs"
+	"gongzhi/internal/maintenance/doctor"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify/channel"
@@ -125,7 +125,7 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	bucket, err := filestore.Open(ctx, c.cfg.BlobURL, c.cfg.Proxy)
 	if err != nil {
-		return fmt.Errorf("files at %s: %w", c.cfg.BlobURL, err)
+		return fmt.Errorf("附件存储：%w", doctor.ExplainAddress(c.cfg, err, "GONGZHI_BLOB_URL", c.cfg.BlobURL))
 	}
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
 	if err := filestore.Probe(ctx, bucket); err != nil { // all else works without it
@@ -135,10 +135,8 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	if err := a.watchStorage(ctx, c, bucket); err != nil {
 		return err
 	}
-	if c.cfg.TrustedProxies != "" {
-		if c.proxies, err = rest.ReadProxies(strings.Split(c.cfg.TrustedProxies, ",")); err != nil {
-			return err
-		}
+	if c.proxies, err = c.cfg.Proxies(); err != nil {
+		return err
 	}
 	if c.site, err = c.cfg.Site(); err != nil {
 		return err

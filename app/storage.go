@@ -19,7 +19,6 @@ import (
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
@@ -53,7 +52,7 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 	if s.maxAge, err = cfg.Backup.MaxAge(); err != nil {
 		return s, err
 	}
-	_, err = settings.InitSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
+	_, err = settings.InitSetting(ctx, backupfile.FirstStartSetting, s.now().Format(time.RFC3339Nano))
 	return s, err
 }
 
@@ -117,23 +116,14 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 }
 
 // Backup returns the age of the last good backup, and whether a backup is overdue or has failed since.
-func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure error) {
-	read := func(setting string) time.Time {
-		text, _, err := s.settings.Setting(ctx, setting)
-		failure = errors.Join(failure, err)
-		at, _ := time.Parse(time.RFC3339Nano, text) // zero if there is none
-		return at
+func (s *storage) Backup(ctx context.Context) (opsapi.BackupFigures, error) {
+	h, err := backupfile.ReadHistory(ctx, s.settings.Setting)
+	now := s.now()
+	f := opsapi.BackupFigures{Overdue: h.IsOverdue(now, s.maxAge), Failed: s.cfg.Backup.Dir != "" && h.HasFailedSince()}
+	if !h.Good.IsZero() {
+		f.Age = new(int64(secondsSince(now, h.Good)))
 	}
-	good, now := read(backup.GoodSetting), s.now()
-	from := good
-	if good.IsZero() {
-		from = read(backup.FirstStartSetting)
-	} else {
-		f.Age = new(int64(secondsSince(now, good)))
-	}
-	f.Overdue = s.maxAge > 0 && now.Sub(from) > s.maxAge
-	f.Failed = s.cfg.Backup.Dir != "" && read(backup.FailedSetting).After(good)
-	return f, failure
+	return f, err
 }
 
 // metricSources returns the metrics of the file store, the disks and the backups. A failed probe shows in gongzhi_source_up.

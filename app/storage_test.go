@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/installation/backupfile"
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
-	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/platform/outbound"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
@@ -30,11 +30,11 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 		kept keptSettings
 		want opsapi.BackupFigures
 	}{
-		"new":          {keptSettings{backup.FirstStartSetting: ago(48)}, opsapi.BackupFigures{}},
-		"never":        {keptSettings{backup.FirstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
-		"old":          {keptSettings{backup.GoodSetting: ago(50)}, opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true}},
-		"failed since": {keptSettings{backup.GoodSetting: ago(2), backup.FailedSetting: ago(1)}, opsapi.BackupFigures{Age: new(int64(7200)), Failed: true}},
-		"good again":   {keptSettings{backup.GoodSetting: ago(1), backup.FailedSetting: ago(2)}, opsapi.BackupFigures{Age: new(int64(3600))}},
+		"new":          {keptSettings{backupfile.FirstStartSetting: ago(48)}, opsapi.BackupFigures{}},
+		"never":        {keptSettings{backupfile.FirstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
+		"old":          {keptSettings{backupfile.GoodSetting: ago(50)}, opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true}},
+		"failed since": {keptSettings{backupfile.GoodSetting: ago(2), backupfile.FailedSetting: ago(1)}, opsapi.BackupFigures{Age: new(int64(7200)), Failed: true}},
+		"good again":   {keptSettings{backupfile.GoodSetting: ago(1), backupfile.FailedSetting: ago(2)}, opsapi.BackupFigures{Age: new(int64(3600))}},
 	} {
 		s := &storage{cfg: config.Config{Backup: config.BackupSettings{Dir: "/backup"}}, settings: c.kept, maxAge: 48 * time.Hour, now: func() time.Time { return now }}
 		got, err := s.Backup(t.Context())

@@ -24,6 +24,8 @@ RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/internal/install
 FROM postgres:16.10-bookworm AS backup
 RUN useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongzhi
 COPY --from=build /out/gongzhi-server /usr/local/bin/
+# For an object store with https.
+COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001
 ENTRYPOINT ["gongzhi-server"]

@@ -1,12 +1,12 @@
-# Lets messages leave the platform: mail and robots. The worker sends them and is connected to the outside for it; the server needs
-# the same settings. The password of the mail server comes from .env (GONGZHI_SMTP_PASSWORD), like the other secrets.
-# For robots alone, or a mail server without a login, that line stays empty: GONGZHI_SMTP_PASSWORD=
-#   docker compose -f docker-compose.yml -f deploy/compose.notify.yml up --build
+# Optional: docker-compose.yml alone reads these settings from .env. With this file the password of the mail server reaches
+# the programs as a file, which docker inspect does not show. .env must then have a line for GONGZHI_SMTP_PASSWORD, even an empty one.
+#   docker compose -f docker-compose.yml -f deploy/compose.notify.yml up -d
 services:
   server:
     environment: &notify
       GONGZHI_SMTP_ADDRESS: ${GONGZHI_SMTP_ADDRESS:-}
       GONGZHI_SMTP_USER: ${GONGZHI_SMTP_USER:-}
+      GONGZHI_SMTP_PASSWORD: ""
       GONGZHI_SMTP_PASSWORD_FILE: /run/secrets/gongzhi_smtp_password
       GONGZHI_SMTP_FROM: ${GONGZHI_SMTP_FROM:-}
       GONGZHI_SMTP_TLS: ${GONGZHI_SMTP_TLS:-starttls}
@@ -15,12 +15,8 @@ services:
       GONGZHI_WEBHOOK_HOSTS: ${GONGZHI_WEBHOOK_HOSTS:-}
     secrets: [gongzhi_smtp_password]
   worker:
-    environment:
-      <<: *notify
-      # Links in the messages lead here.
-      GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
+    environment: *notify
     secrets: [gongzhi_smtp_password]
-    networks: [data, engine, front]
 
 secrets:
   gongzhi_smtp_password:

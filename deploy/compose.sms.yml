@@ -1,11 +1,13 @@
-# Sends text messages through 阿里云 or 移动云MAS. The worker is connected to the outside for it. The key comes from .env (GONGZHI_SMS_SECRET).
-#   docker compose -f docker-compose.yml -f deploy/compose.sms.yml up --build
+# Optional: docker-compose.yml alone reads these settings from .env. With this file the key of the SMS provider reaches
+# the programs as a file, which docker inspect does not show. .env must then have a line for GONGZHI_SMS_SECRET.
+#   docker compose -f docker-compose.yml -f deploy/compose.sms.yml up -d
 services:
   server:
     environment: &sms
       GONGZHI_SMS_PROVIDER: ${GONGZHI_SMS_PROVIDER:-}
       GONGZHI_SMS_URL: ${GONGZHI_SMS_URL:-}
       GONGZHI_SMS_ACCOUNT: ${GONGZHI_SMS_ACCOUNT:-}
+      GONGZHI_SMS_SECRET: ""
       GONGZHI_SMS_SECRET_FILE: /run/secrets/gongzhi_sms_secret
       GONGZHI_SMS_SIGN: ${GONGZHI_SMS_SIGN:-}
       GONGZHI_SMS_COMPANY: ${GONGZHI_SMS_COMPANY:-}
@@ -17,7 +19,6 @@ services:
   worker:
     environment: *sms
     secrets: [gongzhi_sms_secret]
-    networks: [data, engine, front]
 
 secrets:
   gongzhi_sms_secret:

@@ -1,14 +1,14 @@
-# The app in 企业微信 or 钉钉 (docs/handbook/workplace.md). The settings stand in .env. The worker sends the messages, so it is connected
-# to the outside; the server signs people in and keeps the to-dos.
+# Optional: docker-compose.yml alone reads these settings from .env. With this file the secret of the app in 企业微信 or 钉钉 reaches
+# the programs as a file, which docker inspect does not show. .env must then have a line for GONGZHI_WORKPLACE_SECRET.
 #   docker compose -f docker-compose.yml -f deploy/compose.workplace.yml up -d
 services:
   server:
     environment: &workplace
-      GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
       GONGZHI_WORKPLACE: ${GONGZHI_WORKPLACE:-}
       GONGZHI_WORKPLACE_CORP_ID: ${GONGZHI_WORKPLACE_CORP_ID:-}
       GONGZHI_WORKPLACE_AGENT_ID: ${GONGZHI_WORKPLACE_AGENT_ID:-}
       GONGZHI_WORKPLACE_CLIENT_ID: ${GONGZHI_WORKPLACE_CLIENT_ID:-}
+      GONGZHI_WORKPLACE_SECRET: ""
       GONGZHI_WORKPLACE_SECRET_FILE: /run/secrets/gongzhi_workplace_secret
       GONGZHI_WORKPLACE_API_URL: ${GONGZHI_WORKPLACE_API_URL:-}
       GONGZHI_WORKPLACE_OAPI_URL: ${GONGZHI_WORKPLACE_OAPI_URL:-}
@@ -20,7 +20,6 @@ services:
   worker:
     environment: *workplace
     secrets: [gongzhi_workplace_secret]
-    networks: [data, engine, front]
 
 secrets:
   gongzhi_workplace_secret:

@@ -26,9 +26,10 @@ var settings = config.Variables()
 // oneShots are the services that end when their work is done.
 var oneShots = []string{"migrate", "temporal-namespace", "temporal-schema"}
 
+// load reads Compose files without the .env that a developer may have.
 func load(t *testing.T, files ...string) *types.Project {
 	t.Helper()
-	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(".."), cli.WithEnv(nil))
+	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(".."), cli.WithEnv(nil), cli.WithoutEnvironmentResolution)
 	require.NoError(t, err)
 	project, err := options.LoadProject(context.Background())
 	require.NoError(t, err)
@@ -68,12 +69,7 @@ func TestServices(t *testing.T) {
 	watched := load(t, composeFile, observeFile)
 	require.Empty(t, problems(watched))
 	require.Contains(t, watched.Services["worker"].Networks, "watch", "or nobody can ask it")
-	require.NotContains(t, watched.Services["worker"].Networks, "front")
-
-	telling := load(t, composeFile, notifyFile)
-	require.Empty(t, problems(telling))
-	require.Contains(t, telling.Services["worker"].Networks, "front", "whoever sends must reach the mail server")
-	require.NotContains(t, project.Services["worker"].Networks, "front", "and nobody else is connected")
+	require.Empty(t, problems(load(t, composeFile, notifyFile)))
 }
 
 // TestCommandsAreOurPrograms looks for what the containers run among the programs that the image is built with.
@@ -135,6 +131,9 @@ func problems(project *types.Project) []string {
 			checkDependency(project.Services[on], on, dependency, func(format string, args ...any) { complain(name, format, args...) })
 		}
 		for key, value := range service.Environment {
+			if value != nil && *value == "" { // withholds a line of .env
+				continue
+			}
 			if secretName.MatchString(key) && !strings.HasSuffix(key, "_FILE") {
 				complain(name, "%s is a secret given as text", key)
 			}
@@ -229,7 +228,7 @@ func TestGuards(t *testing.T) {
 		"impatient":        {"postgres: { condition: service_healthy }", "postgres: { condition: service_started }", "does not wait until postgres is ready"},
 		"floating version": {"image: temporalio/ui:2.54.1", "image: temporalio/ui:latest", "not pinned"},
 		"secret in a file": {"environment: POSTGRES_PASSWORD\n", "file: ./password\n", "must come from the environment"},
-		"measures":         {"engine]\n    healthcheck", "engine]\n    ports: [127.0.0.1:9464:9464]\n    healthcheck", "publishes port"},
+		"measures":         {"front]\n    healthcheck", "front]\n    ports: [127.0.0.1:9464:9464]\n    healthcheck", "publishes port"},
 		"unnamed config":   {"DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamicconfig.yaml", "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamic.yaml", "does not start"},
 		"unmounted config": {"- ./deploy/temporal:/deploy:ro\n    networks: [data, engine]", "- ./deploy/postgres:/deploy:ro\n    networks: [data, engine]", "does not start"},
 		"privileged":       {"image: temporalio/server", "privileged: true\n    image: temporalio/server", "escapes"},

@@ -24,7 +24,7 @@ func main() {
 	cfg, err := config.Load(os.Getenv)
 	root := &cobra.Command{
 		Use: "gongzhi-server", Short: "共治：接口和页面",
-		Long: "没有子命令时启动接口和页面。" + program.SettingsHelp(),
+		Long: "没有子命令时启动接口和页面。",
 		RunE: func(c *cobra.Command, _ []string) error {
 			app.LimitMemory(c.Context(), app.MaxCachedCases)
 			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
@@ -53,7 +53,11 @@ func main() {
 		}
 		return errors.Join(unread, err)
 	})
-	program.Main(root)
+	program.Main(root, program.Help{
+		Commands: []string{"migrate", "doctor", "backup", "restore", "recover", "user", "verify", "version"},
+		Settings: []string{"GONGZHI_DATABASE_URL", "GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_BLOB_URL", "GONGZHI_BALLOT_KEY", "GONGZHI_PUBLIC_URL",
+			"GONGZHI_TRUSTED_PROXIES", "GONGZHI_LISTEN"},
+	})
 }
 
 // codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI, without a sign-in.

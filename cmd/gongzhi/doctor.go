@@ -11,7 +11,6 @@ import (
 
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/maintenance/doctor"
 )
 
@@ -26,12 +25,10 @@ func configureForFolder(d *doctor.Diagnosis) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		d.Unread = errors.Join(d.Unread, fmt.Errorf("流程引擎的凭据读不了：%w", err))
 	}
-	cfg := &d.Config
 	d.Folder = dir
 	d.StoredEngine = func(ctx context.Context) (string, error) { return embedded.StoredIdentity(ctx, dir) }
-	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, datadir.RecordFile), filepath.Join(dir, datadir.KeyFile)
-	cfg.BlobURL = datadir.FilesURL(dir)
+	useFolder(&d.Config, dir)
 	address, credential, _ := strings.Cut(string(pem), "\n")
-	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, embedded.DefaultNamespace, config.SharedCredential(credential)
+	d.Config.TemporalAddress, d.Config.TemporalAccess = address, config.SharedCredential(credential)
 	return nil
 }

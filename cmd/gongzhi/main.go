@@ -24,5 +24,8 @@ func main() {
 		}
 		return program.ReadSettings()
 	})
-	program.Main(root)
+	program.Main(root, program.Help{
+		Commands: []string{"up", "doctor", "backup", "restore", "recover", "user", "verify", "version"},
+		Settings: []string{"GONGZHI_PUBLIC_URL", "GONGZHI_TRUSTED_PROXIES", "GONGZHI_BACKUP_DIR"},
+	})
 }

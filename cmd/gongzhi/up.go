@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -44,6 +43,7 @@ func upCommand() *cobra.Command {
 	c := &cobra.Command{Use: "up", Short: "在一个目录里启动全部：流程引擎、数据库、办理程序、接口和页面", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return u.run(c) }}
 	f := c.Flags()
+	f.SortFlags = false // the everyday ones first
 	f.StringVar(&u.data, "data", "./data", "数据目录")
 	f.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
 	f.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
@@ -62,6 +62,9 @@ func (u *up) run(c *cobra.Command) error {
 	ctx, out := c.Context(), c.OutOrStdout()
 	started := time.Now()
 	if err := u.validateFlags(c); err != nil {
+		return err
+	}
+	if err := u.checkSettings(); err != nil {
 		return err
 	}
 	if err := datadir.CheckNotMoved(u.data); err != nil {
@@ -137,9 +140,7 @@ func (u *up) validateFlags(c *cobra.Command) error {
 	if _, err := parseStart(u.now); err != nil {
 		errs = append(errs, errors.New("--now 应写作 2026-09-07 或者 2026-09-07T09:00:00+08:00"))
 	}
-	if _, _, err := net.SplitHostPort(u.listen); err != nil {
-		errs = append(errs, fmt.Errorf("--listen：%w", err))
-	}
+	errs = append(errs, config.CheckListen("--listen", config.NormalizeListen(u.listen)))
 	return errors.Join(errs...)
 }
 
@@ -153,17 +154,11 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 	if err := os.MkdirAll(filepath.Join(dir, datadir.FilesFolder), 0o700); err != nil {
 		return config.Config{}, app.Parts{}, err
 	}
-	cfg, err := config.Load(os.Getenv)
+	cfg, err := u.loadSettings()
 	if err != nil {
 		return cfg, app.Parts{}, err
 	}
-	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, datadir.RecordFile), datadir.FilesURL(dir)+"?no_tmp_dir=true"
-	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
-	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), u.listen
-	cfg.TemporalAccess, cfg.WorkerVersions = config.SharedCredential(eng.Credential()), ""
-	if u.metrics != "" {
-		cfg.MetricsListen = u.metrics
-	}
+	cfg.TemporalAddress, cfg.TemporalAccess = eng.HostPort(), config.SharedCredential(eng.Credential())
 	parts := app.Parts{Server: true, Worker: true, Logger: log}
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return cfg, parts, err

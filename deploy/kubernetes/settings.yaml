@@ -1,4 +1,4 @@
-# PostgreSQL, Temporal and the ingress are the city's own: docs/handbook/install.md.
+# PostgreSQL, Temporal and the ingress are the city's own: docs/handbook/cluster.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:

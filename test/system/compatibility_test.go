@@ -192,7 +192,7 @@ func nameless(s *types.Signature) *types.Signature {
 }
 
 var (
-	helpCommands = regexp.MustCompile(`(?s)Available Commands:\n(.*?)\n\n`)
+	helpCommands = regexp.MustCompile(`(?s)(?:Available Commands:|常用命令：|高级命令[^\n]*)\n(.*?)\n\n`)
 	helpCommand  = regexp.MustCompile(`(?m)^  (\S+)`)
 	helpFlag     = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[\w-]+(?: \w+)?) `)
 	helpSetting  = regexp.MustCompile(`GONGZHI_\w+`)
@@ -216,7 +216,7 @@ func commandsOf(t *testing.T) (all []string) {
 		for _, flag := range helpFlag.FindAllStringSubmatch(text, -1) {
 			all = append(all, name+" "+flag[1])
 		}
-		if list := helpCommands.FindStringSubmatch(text); list != nil {
+		for _, list := range helpCommands.FindAllStringSubmatch(text, -1) {
 			for _, c := range helpCommand.FindAllStringSubmatch(list[1], -1) {
 				look(append(words[:len(words):len(words)], c[1])...)
 			}
@@ -252,7 +252,8 @@ func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 		require.Contains(t, help(t, strings.Split(c[1], ", ")...), "Usage:\n  "+name)
 	}
 	settings := help(t, "gongzhi-server")
+	text = regexp.MustCompile(`(?m)^.*: ""$`).ReplaceAllString(text, "") // lines of .env that are withheld from a program
 	for _, s := range regexp.MustCompile(`(?m)^ +(GONGZHI_\w+?)(_FILE)?:`).FindAllStringSubmatch(text, -1) {
-		require.Regexp(t, s[1]+"("+s[2]+")?\n", settings) // GONGZHI_SMS_FILE is a setting itself
+		require.Regexp(t, s[1]+"("+s[2]+`)?\s`, settings) // GONGZHI_SMS_FILE is a setting itself
 	}
 }

@@ -40,7 +40,7 @@ func TestDrillClusterHandbook(t *testing.T) {
 	first, second := w.fileAtLength(t, "恢复以后接着办"), w.fileAtLength(t, "引擎里丢了的")
 	w.answer(t, "office.qian", first, "formal-review", procedure.Accept, "", w.attach(t, "office.qian"))
 	var said string
-	for _, line := range printedCommands(t, "backup.md", true) {
+	for _, line := range printedCommands(t, "cluster.md", true) {
 		said = s.run(t, line)
 		t.Log(said)
 	}

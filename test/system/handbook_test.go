@@ -125,7 +125,7 @@ func (s *plainShell) systemctl(t *testing.T, line string) {
 func TestHandbookCommands(t *testing.T) {
 	t.Parallel()
 	s := newPlainShell(t)
-	for _, page := range []string{"install.md", "backup.md", "recovery.md"} {
+	for _, page := range []string{"install.md", "backup.md"} {
 		for _, line := range printedCommands(t, page, false) {
 			s.run(t, line)
 			if line == "systemctl restart gongzhi" {

@@ -84,7 +84,8 @@ func command(ctx context.Context, env []string, name string, args ...string) *ex
 			cmd.Env = append(cmd.Env, e)
 		}
 	}
-	cmd.Env = append(append(cmd.Env, "GONGZHI_ENV_FILE="+os.DevNull), env...)
+	cmd.Env = append(cmd.Env, "GONGZHI_ENV_FILE="+os.DevNull, "GONGZHI_LISTEN=127.0.0.1:0") // doctor would try the default port
+	cmd.Env = append(cmd.Env, env...)
 	return cmd
 }
 

@@ -20,7 +20,7 @@ import (
 // data folder's settings to the diagnosis; it is nil in a cluster.
 func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command {
 	d := doctor.Diagnosis{Server: server}
-	c := &cobra.Command{Use: "doctor", Short: "试一遍数据库、流程引擎、附件、邮件等各项连接，说明哪里不通、为什么；不改动数据", Args: cobra.NoArgs,
+	c := &cobra.Command{Use: "doctor", Short: "检查设置、各项连接和备份，说明哪里不对、为什么；不改动数据", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if d.Limit < time.Second || d.Limit > 10*time.Minute {
 				return errors.New("--timeout 须在 1s 至 10m 之间")
@@ -53,12 +53,13 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 	return c
 }
 
-// unknownSettings returns the GONGZHI_ variables in environ that no program reads.
+// unknownSettings returns the GONGZHI_ variables in environ that have a value and that no program reads.
 func unknownSettings(environ []string) (unknown []string) {
 	known := append(config.Variables(), settingsFile)
 	for _, e := range environ {
-		name, _, _ := strings.Cut(e, "=")
-		if strings.HasPrefix(name, "GONGZHI_") && !slices.Contains(known, name) && !slices.Contains(known, strings.TrimSuffix(name, "_FILE")) {
+		name, value, _ := strings.Cut(e, "=")
+		isKnown := slices.Contains(known, name) || slices.Contains(known, strings.TrimSuffix(name, "_FILE"))
+		if strings.HasPrefix(name, "GONGZHI_") && value != "" && !isKnown {
 			unknown = append(unknown, name)
 		}
 	}

@@ -1,4 +1,4 @@
-// Package program holds what the three programs share: version, signal handling, settings files, the doctor command and exit codes.
+// Package program holds what the three programs share: version, help, signal handling, settings files, the doctor command and exit codes.
 package program
 
 import (
@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -16,13 +15,14 @@ import (
 	"gongzhi/internal/maintenance/integrity"
 )
 
-// Main adds the command version to root, runs root with a context that SIGINT and SIGTERM cancel, and exits on an error.
-func Main(root *cobra.Command) {
+// Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and exits on an error.
+func Main(root *cobra.Command, help Help) {
 	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.AddCommand(&cobra.Command{Use: "version", Short: "本程序的版本", Args: cobra.NoArgs,
 		Run: func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) }})
 	rejectUnknownCommands(root)
+	help.addTo(root)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	Must(root.ExecuteContext(ctx))
@@ -56,9 +56,4 @@ func rejectUnknownCommands(c *cobra.Command) {
 	for _, below := range c.Commands() {
 		rejectUnknownCommands(below)
 	}
-}
-
-// SettingsHelp returns the part of the help text that lists the settings.
-func SettingsHelp() string {
-	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(config.Variables(), "\n  ")
 }

@@ -2,10 +2,7 @@ package polls
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"net/mail"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -23,35 +20,24 @@ const (
 	checkpointKind  = notify.Kind("checkpoint")
 )
 
-// ParseWitnesses parses GONGZHI_WITNESSES: folders, https addresses and mail addresses, separated by commas. allowed checks an https address.
-func ParseWitnesses(setting string, senders map[notify.Channel]notify.Sender, allowed func(url string) error) ([]ballot.Witness, error) {
-	var list []ballot.Witness
-	var errs []error
-	for name := range strings.SplitSeq(setting, ",") {
-		name = strings.TrimSpace(name)
-		w := ballot.Witness{Name: name}
-		switch {
-		case name == "":
-			continue
-		case strings.HasPrefix(name, "https://") || strings.HasPrefix(name, "http://"):
-			if err := allowed(name); err != nil {
-				errs = append(errs, fmt.Errorf("GONGZHI_WITNESSES：%s：%w，请先写进 GONGZHI_WEBHOOK_HOSTS", name, err))
-				continue
-			}
-			w.Every, w.Send = webhookInterval, newChannelSender(senders[notify.Webhook], notify.Choice{URL: name, Form: notify.Plain}, "")
-		case filepath.IsAbs(name):
-			w.Every, w.Send = folderInterval, newFolderSender(name)
-		default:
-			address, err := mail.ParseAddress(name)
-			if err != nil || senders[notify.Mail] == nil {
-				errs = append(errs, fmt.Errorf("GONGZHI_WITNESSES：「%s」须是 https 网址、绝对路径，或者邮箱（要先设好 GONGZHI_SMTP_ADDRESS）", name))
-				continue
-			}
-			w.Every, w.Send = mailInterval, newChannelSender(senders[notify.Mail], notify.Choice{Address: address.Address}, mailPreamble)
-		}
-		list = append(list, w)
+// WitnessAddress says where a witness gets its checkpoints. Exactly one of Folder, URL and Mail is set.
+type WitnessAddress struct {
+	Name              string
+	Folder, URL, Mail string
+}
+
+// NewWitness returns the witness at an address. senders must have the channel that the address needs.
+func NewWitness(at WitnessAddress, senders map[notify.Channel]notify.Sender) ballot.Witness {
+	w := ballot.Witness{Name: at.Name}
+	switch {
+	case at.URL != "":
+		w.Every, w.Send = webhookInterval, newChannelSender(senders[notify.Webhook], notify.Choice{URL: at.URL, Form: notify.Plain}, "")
+	case at.Mail != "":
+		w.Every, w.Send = mailInterval, newChannelSender(senders[notify.Mail], notify.Choice{Address: at.Mail}, mailPreamble)
+	default:
+		w.Every, w.Send = folderInterval, newFolderSender(at.Folder)
 	}
-	return list, errors.Join(errs...)
+	return w
 }
 
 // newFolderSender returns a function that writes each checkpoint to a file of its own in folder.

@@ -6,11 +6,8 @@ import (
 	"fmt"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"time"
 	"unicode/utf8"
-
-	"golang.org/x/text/width"
 
 	"gongzhi/internal/installation/backupfile"
 )
@@ -32,11 +29,11 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	if b.Dir != "" && !filepath.IsAbs(b.Dir) {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_DIR 要写绝对路径，如 /backup"))
 	}
-	at, err := time.Parse("15:04", normalizeSetting(b.At, "02:30"))
+	at, err := time.Parse("15:04", cmp.Or(b.At, "02:30"))
 	if err != nil {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_AT 是每天备份的北京时间，应写作 02:30"))
 	}
-	keep, err := strconv.Atoi(normalizeSetting(b.Keep, "7"))
+	keep, err := strconv.Atoi(cmp.Or(b.Keep, "7"))
 	if err != nil || keep < 1 || keep > 1000 {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_KEEP 是保留几份备份：1 至 1000"))
 	}
@@ -46,7 +43,7 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 
 // MaxAge returns the age at which the last good backup raises an alert, or 0 if alerts are off.
 func (b BackupSettings) MaxAge() (time.Duration, error) {
-	hours, err := strconv.Atoi(normalizeSetting(b.AlertHours, "48"))
+	hours, err := strconv.Atoi(cmp.Or(b.AlertHours, "48"))
 	if err != nil || hours < 0 || hours > 8760 {
 		return 0, errors.New("GONGZHI_BACKUP_ALERT_HOURS 是多少小时没有备份就告警：1 至 8760，或者写 0 表示不告警")
 	}
@@ -65,9 +62,4 @@ func (b BackupSettings) check() error {
 	_, schedule := b.Schedule()
 	_, age := b.MaxAge()
 	return errors.Join(schedule, age, b.CheckPassphrase())
-}
-
-// normalizeSetting converts full-width characters in text to half-width and trims it. It returns otherwise if nothing is left.
-func normalizeSetting(text, otherwise string) string {
-	return cmp.Or(strings.TrimSpace(width.Narrow.String(text)), otherwise)
 }

@@ -18,7 +18,7 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if c.SMTPAddress != "" {
 		m, err := channel.NewMail(c.MailConfig(log), time.Now)
 		if err != nil {
-			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))
+			errs = append(errs, fmt.Errorf("GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_FROM、GONGZHI_SMTP_TLS：%w", err))
 		}
 		senders[notify.Mail] = m
 	}

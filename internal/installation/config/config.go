@@ -5,22 +5,20 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net"
+	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/installation/codec"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/sso"
 	"gongzhi/internal/workplace"
-	"gongzhi/procedure/catalog"
 	"gongzhi/server/rest"
 )
 
@@ -171,89 +169,47 @@ func Variables() []string {
 	return names
 }
 
-// Load reads each setting NAME through getenv, or from the file in NAME_FILE, or takes its default. Validation is left to Check.
+// Load reads each setting NAME through getenv, or from the file in NAME_FILE, or takes its default, and normalizes the values.
+// Validation is left to Check.
 func Load(getenv func(string) string) (Config, error) {
 	var c Config
 	var errs []error
 	for _, v := range c.variables() {
-		*v.value = cmp.Or(getenv(v.name), v.def)
+		given := getenv(v.name)
+		*v.value = cmp.Or(given, v.def)
 		file := getenv(v.name + "_FILE")
 		if file == "" {
 			continue
 		}
-		if getenv(v.name) != "" {
+		content, err := os.ReadFile(file)
+		text := strings.TrimSpace(string(content))
+		switch {
+		case given != "" && text != strings.TrimSpace(given): // Compose may pass one value of .env in both ways
 			errs = append(errs, fmt.Errorf("%s 与 %s_FILE 只能给一个", v.name, v.name))
-			continue
-		}
-		b, err := os.ReadFile(file)
-		if v.value == &c.SMTPPassword && c.SMTPUser == "" { // nobody signs in, and Compose makes no file of an empty secret
-			continue
-		}
-		if err != nil {
-			errs = append(errs, fmt.Errorf("%s_FILE：%w", v.name, err))
-			continue
-		}
-		*v.value = strings.TrimSpace(string(b))
-		if v.value == &c.Backup.Passphrase && *v.value == "" { // backups would not be encrypted
+		case v.value == &c.SMTPPassword && c.SMTPUser == "": // nobody signs in, and Compose makes no file of an empty secret
+		case err != nil:
+			errs = append(errs, fmt.Errorf("%s_FILE：%s %s", v.name, file, describeUnreadable(err)))
+		case v.value == &c.Backup.Passphrase && text == "": // backups would not be encrypted
 			errs = append(errs, fmt.Errorf("%s_FILE：%s 是空的", v.name, file))
+		default:
+			*v.value = text
 		}
 	}
+	c.normalize()
 	return c, errors.Join(errs...)
 }
 
-// Check validates the settings and reports all mistakes at once. If server or worker is set, that program's own settings are required.
-func (c Config) Check(server, worker bool) error {
-	var errs []error
-	if c.DatabaseURL == "" {
-		errs = append(errs, errors.New("没有设置 GONGZHI_DATABASE_URL"))
+// describeUnreadable says why a file could not be read, to follow its name.
+func describeUnreadable(err error) string {
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return "不存在"
+	case errors.Is(err, fs.ErrPermission):
+		return "没有权限读，请让运行程序的账号能读它"
+	case errors.Is(err, syscall.EISDIR):
+		return "是目录，不是文件"
 	}
-	if server {
-		if _, _, err := net.SplitHostPort(c.Listen); err != nil {
-			errs = append(errs, fmt.Errorf("GONGZHI_LISTEN：%w", err))
-		}
-		if c.BlobURL == "" {
-			errs = append(errs, errors.New("没有设置 GONGZHI_BLOB_URL"))
-		}
-	}
-	if _, _, err := net.SplitHostPort(c.MetricsListen); c.MetricsListen != "" && err != nil {
-		errs = append(errs, fmt.Errorf("GONGZHI_METRICS_LISTEN：%w", err))
-	}
-	if worker && c.TemporalAddress == "" {
-		errs = append(errs, errors.New("没有设置 GONGZHI_TEMPORAL_ADDRESS"))
-	}
-	_, tlsErr := c.TemporalAccess.TLSConfig()
-	_, providerErr := c.IdentityProvider()
-	errs = append(errs, tlsErr, c.Proxy.Check(), c.checkWorkplace(), providerErr)
-	for _, v := range c.variables() {
-		if slices.Contains([]*string{&c.PlainHTTP, &c.TemporalSearch, &c.WorkerVersions}, v.value) && *v.value != "" && *v.value != "yes" {
-			errs = append(errs, errors.New(v.name+" 只能是 yes"))
-		}
-	}
-	if c.PayloadKey != "" {
-		_, err := codec.NewSealer(c.PayloadKey)
-		errs = append(errs, err)
-	}
-	if c.BallotKey == "" && c.BallotKeyFile == "" {
-		errs = append(errs, errors.New("没有设置 GONGZHI_BALLOT_KEY"))
-	}
-	if c.BallotKey != "" {
-		_, _, err := keyring.ParseBallotKeys(c.BallotKey)
-		errs = append(errs, err)
-	}
-	if _, err := c.Site(); err != nil {
-		errs = append(errs, err)
-	}
-	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
-		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))
-	}
-	if days := c.AuditRetention() / (24 * time.Hour); c.RecordDays != "" && days < minAuditDays {
-		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", minAuditDays))
-	}
-	_, periodsErr := c.Periods()
-	_, consoleErr := c.consoleBase()
-	_, _, sendersErr := c.Senders(nil)
-	errs = append(errs, periodsErr, c.Backup.check(), consoleErr, sendersErr)
-	return errors.Join(errs...)
+	return "读不了（" + err.Error() + "）"
 }
 
 // IdentityProvider returns the OpenID Connect provider, or nil if none is configured.
@@ -305,6 +261,19 @@ func (c Config) Periods() (personal.Periods, error) {
 
 // Site parses the public URL and the origins that may show the pages in a frame.
 func (c Config) Site() (rest.Site, error) { return rest.ReadSite(c.PublicURL, c.FrameOrigins) }
+
+// Proxies parses the addresses and networks of the trusted proxies.
+func (c Config) Proxies() (rest.Proxies, error) {
+	var all rest.Proxies
+	for _, item := range splitAtCommas(c.TrustedProxies) {
+		proxy, err := rest.ReadProxies([]string{item})
+		if err != nil {
+			return nil, fmt.Errorf("GONGZHI_TRUSTED_PROXIES：「%s」不是 IP 地址或网段，应写作 10.1.2.3 或 10.1.2.0/24，不带端口", item)
+		}
+		all = append(all, proxy...)
+	}
+	return all, nil
+}
 
 // Keys returns the settings of the installation's keys.
 func (c Config) Keys() keyring.Keys {

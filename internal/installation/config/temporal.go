@@ -7,9 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
+	"strings"
 
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
+	"google.golang.org/grpc"
 
 	"gongzhi/internal/installation/codec"
 )
@@ -30,8 +33,8 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 	if t == (TemporalAccess{}) {
 		return nil, nil
 	}
-	if t.TLS != "" && t.TLS != "yes" {
-		return nil, errors.New("GONGZHI_TEMPORAL_TLS 只能是 yes")
+	if err := checkSwitch("GONGZHI_TEMPORAL_TLS", t.TLS); err != nil {
+		return nil, err
 	}
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if t.CA != "" {
@@ -63,6 +66,9 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	if o.ConnectionOptions.TLS, err = c.TemporalAccess.TLSConfig(); err != nil {
 		return nil, err
 	}
+	if hasNoDomain(c.TemporalAddress) { // gRPC follows HTTPS_PROXY, and a proxy cannot find a service of Compose or Kubernetes
+		o.ConnectionOptions.DialOptions = []grpc.DialOption{grpc.WithNoProxy()}
+	}
 	if key := c.TemporalAccess.APIKey; key != "" {
 		o.Credentials = client.NewAPIKeyStaticCredentials(key)
 	}
@@ -71,9 +77,15 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	}
 	connected, err := client.Dial(o)
 	if err != nil {
-		return nil, fmt.Errorf("temporal at %s: %w", c.TemporalAddress, err)
+		return nil, fmt.Errorf("连不上流程引擎 %s，原因请用 doctor 命令查（GONGZHI_TEMPORAL_ADDRESS）：%w", c.TemporalAddress, err)
 	}
 	return connected, nil
+}
+
+// hasNoDomain reports whether the host of an address is a name of one word, as in temporal:7233.
+func hasNoDomain(address string) bool {
+	host, _, err := net.SplitHostPort(address)
+	return err == nil && !strings.ContainsAny(host, ".:")
 }
 
 // warningsOnly drops the SDK's log records below warnings.

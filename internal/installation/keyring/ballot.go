@@ -22,7 +22,7 @@ const BallotSetting = "ballot.key"
 
 // ParseBallotKeys parses comma-separated keys, and returns them with their public keys.
 func ParseBallotKeys(text string) (keys []seal.Key, publics []string, _ error) {
-	for one := range strings.SplitSeq(text, ",") {
+	for one := range strings.SplitSeq(strings.ReplaceAll(text, "，", ","), ",") {
 		key, err := hex.DecodeString(strings.TrimSpace(one))
 		if err != nil || len(key) != len(seal.Key{}) {
 			return nil, nil, errors.New("GONGZHI_BALLOT_KEY 须为 64 位十六进制数；有几个的，用逗号分隔")

@@ -142,12 +142,12 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	return nil
 }
 
-// noteGoodBackup stores the current time as GoodSetting and closes db. err is the error from opening db; it and any later failure are
+// noteGoodBackup stores the time of a good backup and closes db. err is the error from opening db; it and any later failure are
 // only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
 func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
 	if err == nil {
 		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
-			GoodSetting, time.Now().Format(time.RFC3339Nano))
+			backupfile.GoodSetting, time.Now().Format(time.RFC3339Nano))
 		err = errors.Join(err, db.Close())
 	}
 	if err != nil {
@@ -323,10 +323,3 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 	c.checkEngine(ctx, record, engine)
 	return engine.Close()
 }
-
-// The settings that say how backups go. Times are in RFC 3339.
-const (
-	GoodSetting       = "backup.good"   // when a backup last passed its check
-	FailedSetting     = "backup.failed" // when the daily backup last failed
-	FirstStartSetting = "backup.since"  // since when a backup is expected
-)

@@ -3,6 +3,7 @@ package doctor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"os"
@@ -73,7 +74,8 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		}
 		return c, err
 	})
-	err := Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.dataChecks(), e.engineChecks(), e.outsideChecks(), e.workplaceChecks()))
+	checks := slices.Concat(e.dataChecks(), e.engineChecks(), e.machineChecks(), e.outsideChecks(), e.workplaceChecks(), e.backupChecks())
+	err := Run(ctx, out, d.Limit, d.secrets(), checks)
 	for len(e.closers) > 0 {
 		err = errors.Join(err, (<-e.closers)())
 	}
@@ -192,8 +194,14 @@ func ownerOf(name string) int {
 // checkDatabase checks that the program's database opens, has the current schema and is writable.
 func (e *examination) checkDatabase(ctx context.Context) Finding {
 	setting := e.settingName("GONGZHI_DATABASE_URL")
-	if _, err := os.Stat(e.Folder); e.Folder != "" && err != nil {
-		return Findingf(Skipped, "先要有数据目录")
+	if e.Folder != "" {
+		entries, err := os.ReadDir(e.Folder)
+		if err != nil {
+			return Findingf(Skipped, "先要有数据目录")
+		}
+		if len(slices.DeleteFunc(entries, datadir.IsIgnorableEntry)) == 0 {
+			return Findingf(Warning, "数据目录是空的，第一次启动时建立数据库。已经用过的，请核对 --data，看磁盘是否已经挂载")
+		}
 	}
 	s, err := e.store()
 	if said, ok := errors.AsType[*procedure.Error](err); ok && said.Code == "schema.older" && e.Folder != "" {
@@ -213,7 +221,15 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 	case setup.ReadOnly:
 		return Finding{Level: Failed, Text: "数据库是只读的", Advice: setting + "：是不是连到了备库"}
 	}
-	return Findingf(OK, "%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
+	text := fmt.Sprintf("%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
+	_, demo, err := s.Setting(ctx, config.DemoClockSetting)
+	switch {
+	case err != nil:
+		return Explain(err, setting)
+	case demo:
+		return Findingf(Warning, "%s。这是演示或者培训的数据库，只能用 gongzhi up --demo 启动", text)
+	}
+	return Findingf(OK, "%s", text)
 }
 
 // checkKeys compares the configured ballot and payload keys with the fingerprints in the database.

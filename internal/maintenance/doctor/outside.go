@@ -8,13 +8,11 @@ import (
 	"io/fs"
 	"net/url"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 
-	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
@@ -48,6 +46,9 @@ func (e *examination) outsideChecks() (checks []Check) {
 				if err := try(); err != nil {
 					return Explain(err, setting)
 				}
+				if _, err := os.Stat(path); err != nil {
+					return Findingf(OK, "还没有，用到时可以建立")
+				}
 				return Findingf(OK, "可以写入")
 			}})
 		}
@@ -57,13 +58,9 @@ func (e *examination) outsideChecks() (checks []Check) {
 		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(c.SMSFile) })
 	}
 	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return CheckWritableFolder(c.CheckpointDir, true) })
-	path("备份目录", c.Backup.Dir, "GONGZHI_BACKUP_DIR", func() error {
-		return errors.Join(datadir.CheckBackupDir(c.BlobURL, c.Backup.Dir), CheckWritableFolder(c.Backup.Dir, true))
-	})
-	for witness := range strings.SplitSeq(c.Witnesses, ",") {
-		if dir := strings.TrimSpace(witness); filepath.IsAbs(dir) {
-			path("见证目录", dir, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(dir, true) })
-		}
+	witnesses, _ := c.WitnessList() // a mistake is reported with the settings
+	for _, w := range witnesses {
+		path("见证目录", w.Folder, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(w.Folder, true) })
 	}
 	for _, d := range [][2]string{{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL}, {"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}} {
 		if setting, address := d[0], d[1]; address != "" {

@@ -22,7 +22,6 @@ import (
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/maintenance/doctor"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
@@ -285,8 +284,8 @@ func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 // recordMove writes the move's id and audit entry into the source's copy, and clears its backup status. It binds the copy to an
 // engine that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
 func (m *move) recordMove(ctx context.Context, from source) error {
-	for name, value := range map[string]string{moveSetting: m.mark.ID, binding.EngineSetting: binding.MovingEngine, backup.GoodSetting: "", backup.FailedSetting: "",
-		backup.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
+	for name, value := range map[string]string{moveSetting: m.mark.ID, binding.EngineSetting: binding.MovingEngine, backupfile.GoodSetting: "", backupfile.FailedSetting: "",
+		backupfile.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
 		if err := from.store.SaveSetting(ctx, name, value); err != nil {
 			return err
 		}

@@ -1,0 +1,43 @@
+package backupfile
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// The settings of the database that say how backups go. Times are in RFC 3339.
+const (
+	GoodSetting       = "backup.good"   // when a backup last passed its check
+	FailedSetting     = "backup.failed" // when the daily backup last failed
+	FirstStartSetting = "backup.since"  // since when a backup is expected
+)
+
+// History holds the times of those settings. Each is zero if it never happened.
+type History struct{ Good, Failed, FirstStart time.Time }
+
+// ReadHistory reads the history through setting, which returns a setting of the database.
+func ReadHistory(ctx context.Context, setting func(context.Context, string) (string, bool, error)) (History, error) {
+	var errs []error
+	read := func(name string) time.Time {
+		text, _, err := setting(ctx, name)
+		errs = append(errs, err)
+		at, _ := time.Parse(time.RFC3339Nano, text) // zero if there is none
+		return at
+	}
+	h := History{Good: read(GoodSetting), Failed: read(FailedSetting), FirstStart: read(FirstStartSetting)}
+	return h, errors.Join(errs...)
+}
+
+// IsOverdue reports whether there has been no good backup for maxAge, counted from the first start until there is one. A maxAge of 0
+// is no limit.
+func (h History) IsOverdue(now time.Time, maxAge time.Duration) bool {
+	from := h.Good
+	if from.IsZero() {
+		from = h.FirstStart
+	}
+	return maxAge > 0 && now.Sub(from) > maxAge
+}
+
+// HasFailedSince reports whether the daily backup has failed since the last good backup.
+func (h History) HasFailedSince() bool { return h.Failed.After(h.Good) }

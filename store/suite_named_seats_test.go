@@ -1,6 +1,7 @@
 package store_test
 
 import (
+	"context"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -56,4 +57,35 @@ func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	stored.Retired, stored.Revision = true, 1
 	require.NoError(t, b.SaveDefinition(ctx, stored, nil, record.AuditEntry{}))
 	require.NoError(t, b.DeleteCustomPost(ctx, c.ID, today))
+}
+
+// testNamesakesInSentences: two people of one name differ as the holders of tasks, and in the warnings about their accounts.
+func testNamesakesInSentences(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	hire := func(ctx context.Context, login, name, unit string) {
+		post := record.Post{ID: login, User: login, Unit: unit, Role: procedure.CommunityDirector, From: "2026-01-01"}
+		require.NoError(t, b.CreateAccount(ctx, record.User{ID: login, Name: name}, "", post))
+	}
+	hire(t.Context(), "maker", "张伟", "0201")
+	byMaker := record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{User: "maker", Unit: "0201"}, At: storetest.Now})
+	hire(byMaker, "zw1", "张伟", "0202")
+	hire(byMaker, "zw2", "张伟", "0202")
+	hire(byMaker, "zz", "李娜", "0202")
+
+	holders, err := b.Holders(t.Context(), record.HolderQuery{District: "XW", Day: calendar.DateOf(storetest.Now).String(),
+		Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtNamed, Units: procedure.ListUnits("0202"), Everyone: true}})
+	require.NoError(t, err)
+	var awaited, warned []string
+	for _, h := range holders {
+		awaited = append(awaited, h.UserName)
+	}
+	require.Subset(t, awaited, []string{"张伟（zw1）", "张伟（zw2）", "李娜"})
+
+	controls, err := b.Controls(t.Context(), "zw1", "zw2", "zz")
+	require.NoError(t, err)
+	for _, c := range controls {
+		warned = append(warned, c.Name)
+		require.Equal(t, "张伟（"+unitOf(t, b, "0201").Name+"）", c.ByName)
+	}
+	require.ElementsMatch(t, []string{"张伟（zw1）", "张伟（zw2）", "李娜"}, warned)
 }

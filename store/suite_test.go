@@ -41,6 +41,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Fold/Completion":             testFoldCompletion,
 		"Family":                      testFamily,
 		"People/NamedSeats":           testNamedSeats,
+		"People/Namesakes":            testNamesakesInSentences,
 		"People/CustomPosts":          testCustomPosts,
 		"People/Preparations":         testPreparations,
 		"People/Staffing":             testStaffing,

@@ -396,10 +396,10 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 		return nil, err
 	}
 	if user.Disabled || !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code }) {
-		return nil, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
+		return nil, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Title(), unit.Name)
 	}
 	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.IsReadOnly() }) {
-		return nil, procedure.Invalidf("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
+		return nil, procedure.Invalidf("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Title())
 	}
 	h.User, h.UserName = user.ID, user.TitleInUnit()
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {

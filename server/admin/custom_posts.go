@@ -201,7 +201,7 @@ func (s *Service) customPostRows(ctx context.Context, id string, unit record.Uni
 	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
 		return o.Custom == id && o.Unit == p.Unit && (o.To == "" || o.To >= max(p.From, s.Clock.Today())) && (p.To == "" || o.From <= p.To)
 	}) {
-		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Name, unit.Name, c.Title)
+		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Title(), unit.Name, c.Title)
 	}
 	rows := c.Appoint(p)
 	for i := range rows {

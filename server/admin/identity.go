@@ -80,13 +80,13 @@ func (s *Service) checkBinding(ctx context.Context, u record.User, login string)
 	case s.Auth.SSO == nil:
 		return procedure.Conflictf("sso.off", "本系统没有接入统一身份认证。")
 	case u.Disabled:
-		return procedure.Conflictf("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Name)
+		return procedure.Conflictf("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Title())
 	case strings.ContainsFunc(login, func(r rune) bool { return !unicode.IsPrint(r) }):
 		return procedure.Invalidf("identity.login", "登录名里有换行或者看不见的字符，请重新输入。")
 	case login == "":
 		bound, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
 		if err == nil && bound == "" && !signedIn {
-			err = procedure.Conflictf("identity.none", "%s的账号没有绑定统一身份认证。", u.Name)
+			err = procedure.Conflictf("identity.none", "%s的账号没有绑定统一身份认证。", u.Title())
 		}
 		return err
 	}
@@ -113,7 +113,7 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	}
 	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
 	if err == nil && bound == "" {
-		err = procedure.Conflictf("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Name)
+		err = procedure.Conflictf("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Title())
 	}
 	return err
 }

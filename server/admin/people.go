@@ -70,7 +70,7 @@ func (s *Service) findChangeableUser(ctx context.Context, login string) (record.
 	u, err := s.findUserInArea(ctx, login)
 	for _, p := range u.Posts {
 		if !p.Ended(s.Clock.Today()) && !access.InArea(who.Units()[p.Unit], who.Area) {
-			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Name, p.UnitName)
+			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Title(), p.UnitName)
 		}
 	}
 	return u, err
@@ -123,7 +123,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
-			return nil, procedure.Invalidf("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName, label)
+			return nil, procedure.Invalidf("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Title(), post.RoleName, label)
 		default:
 			v := personView(u)
 			v.Waits = true
@@ -149,7 +149,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		}
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
-				return nil, procedure.Invalidf("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Name, post.RoleName)
+				return nil, procedure.Invalidf("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Title(), post.RoleName)
 			}
 			v := personView(u)
 			v.Waits = true
@@ -278,7 +278,7 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			return nil, err
 		}
 		if !f.On() {
-			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s没有设置动态口令。", u.Name)
+			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s没有设置动态口令。", u.Title())
 		}
 		v.Waits = true
 		return rest.Answer(v), s.proposeAccountChange(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})

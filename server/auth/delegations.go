@@ -54,7 +54,7 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 		return nil, err
 	}
 	if to.Disabled {
-		return nil, procedure.Invalidf("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Name)
+		return nil, procedure.Invalidf("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Title())
 	}
 	defer s.Access.InvalidateCache()
 	d := record.Delegation{

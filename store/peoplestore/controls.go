@@ -1,6 +1,7 @@
 package peoplestore
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -119,36 +120,46 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 	})
 }
 
-func readControls(tx *gorm.DB, where string, args ...any) (controls []record.Control, err error) {
-	err = db.Each(tx, func(rows *sql.Rows) error {
-		var r controlRow
+// readControls returns the controls that meet a condition, oldest first. The names of holder and maker tell namesakes apart.
+func (r *Reader) readControls(ctx context.Context, where string, args ...any) (controls []record.Control, err error) {
+	var logins []string
+	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
+		var row controlRow
 		var withAccount bool
-		err := rows.Scan(&r.ID, &r.UserID, &r.ByUser, &r.Kind, &r.At, &r.Claimed, &r.Cleared, &r.Verifier, &r.Anchor, &r.Name, &r.ByName,
-			&r.VerifierName, &withAccount)
+		err := rows.Scan(&row.ID, &row.UserID, &row.ByUser, &row.Kind, &row.At, &row.Claimed, &row.Cleared, &row.Verifier, &row.Anchor, &row.Name, &row.ByName,
+			&row.VerifierName, &withAccount)
 		if err != nil {
 			return err
 		}
-		c, err := r.control()
+		c, err := row.control()
 		// A staff table brings new accounts together with their workplace accounts.
 		c.Initial = c.Kind == record.ControlCreated || c.Kind == record.ControlWorkplace && withAccount
-		controls = append(controls, c)
+		controls, logins = append(controls, c), append(logins, c.User, c.By)
 		return err
 	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
 		EXISTS (SELECT 1 FROM account_controls AS made WHERE made.user_id = c.user_id AND made.kind = 'created' AND made.at = c.at)
 		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
 		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+where+` ORDER BY at, c.id`, args)
-	return controls, db.Wrap(err, "read who controls accounts")
+	if err != nil {
+		return nil, db.Wrap(err, "read who controls accounts")
+	}
+	namesakes, err := r.namesakesAmong(ctx, logins...)
+	for i, c := range controls {
+		controls[i].Name = cmp.Or(namesakes[c.User].Title(), c.Name)
+		controls[i].ByName = cmp.Or(namesakes[c.By].Title(), c.ByName)
+	}
+	return controls, err
 }
 
 // Controls returns all past and present controls (see controlRow) over some accounts and, recursively, their controllers, oldest first.
 func (r *Reader) Controls(ctx context.Context, users ...string) ([]record.Control, error) {
-	return readControls(r.db.Read(ctx), `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
+	return r.readControls(ctx, `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
 		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`, db.Padded(users))
 }
 
 // OpenControls returns the controls over enabled accounts that are neither verified nor expired at a moment, oldest first.
 func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Control, error) {
-	return readControls(r.db.Read(ctx), "NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
+	return r.readControls(ctx, "NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
 		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
 }
 
@@ -156,8 +167,9 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 // They end as of the time when each holder last replaced a password set by another user. It refuses if a holder has not done so.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
-	ids, since := map[string][]string{}, map[string]int64{}
+	ids, since, names := map[string][]string{}, map[string]int64{}, map[string]string{}
 	for _, c := range controls {
+		names[c.User] = c.Name
 		ids[c.User] = append(ids[c.User], c.ID)
 		since[c.User] = max(since[c.User], db.Micros(c.Claimed))
 	}
@@ -173,7 +185,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 				return fmt.Errorf("look for a given password: %w", err)
 			}
 			if given > 0 {
-				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", holder.Name)
+				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", names[user])
 			}
 			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).Updates(map[string]any{"cleared": since[user], "verifier": by.By.User}).Error
 			if err != nil {
@@ -210,8 +222,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	q := r.db.Read(ctx)
-	controls, err := readControls(q, "c.id IN (SELECT control FROM control_marks WHERE case_number = ?)", number)
+	controls, err := r.readControls(ctx, "c.id IN (SELECT control FROM control_marks WHERE case_number = ?)", number)
 	var marks []record.ControlMark
 	for _, c := range controls {
 		for _, row := range rows {

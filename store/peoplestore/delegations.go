@@ -119,10 +119,8 @@ func (r *Reader) readDelegationsWithTitles(ctx context.Context, q *gorm.DB) ([]r
 		if err != nil {
 			return d, err
 		}
-		if d.FromTitle, err = r.namesakeTitle(ctx, d.From); err != nil {
-			return d, err
-		}
-		d.ToTitle, err = r.namesakeTitle(ctx, d.To)
+		namesakes, err := r.namesakesAmong(ctx, d.From, d.To)
+		d.FromTitle, d.ToTitle = namesakes[d.From].Title(), namesakes[d.To].Title()
 		return d, err
 	})
 }

@@ -1,6 +1,7 @@
 package peoplestore
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -51,7 +52,11 @@ func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts
 	if len(people) == 0 && !q.Seat.Everyone {
 		return posts, nil
 	}
-	return people, nil
+	namesakes, err := r.namesakesAmong(ctx, db.Map(people, func(h procedure.Holder) string { return h.User })...)
+	for i, h := range people {
+		people[i].UserName = cmp.Or(namesakes[h.User].TitleInUnit(), h.UserName)
+	}
+	return people, err
 }
 
 // customPostTitle returns the title of the custom post with a role that the unit or one above it owns, or else the role's title.

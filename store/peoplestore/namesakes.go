@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/record"
+	"gongzhi/store/db"
 )
 
 // setQualifier sets u.Qualifier, which tells u from namesakes in the district: the name of u's home unit or, if a namesake shares
@@ -47,11 +48,24 @@ func distinctPost(own, others []record.Post) string {
 	return title
 }
 
-// namesakeTitle returns the user's name with its qualifier if the user has a namesake in the district, and otherwise "".
-func (r *Reader) namesakeTitle(ctx context.Context, login string) (string, error) {
-	u, _, err := r.UserByLogin(ctx, login)
-	if u.Qualifier == "" {
-		return "", err
+// namesakesAmong returns, by login, those of the given users who have a namesake in their district, each with its qualifier. Whatever
+// joins the names of accounts for a sentence calls it. It takes one query if there are none.
+func (r *Reader) namesakesAmong(ctx context.Context, logins ...string) (map[string]record.User, error) {
+	if len(logins) == 0 {
+		return nil, nil
 	}
-	return u.Title(), err
+	q := r.db.Read(ctx).Table("users").Where("id IN ?", db.Padded(slices.Compact(slices.Sorted(slices.Values(logins))))).
+		Where(`EXISTS (SELECT 1 FROM users AS other JOIN units AS theirs ON theirs.code = other.home JOIN units AS own ON own.code = users.home
+			WHERE other.name = users.name AND other.id <> users.id AND theirs.district = own.district)`)
+	found, err := db.Column[string](q, "id", "namesakes")
+	if err != nil {
+		return nil, err
+	}
+	namesakes := map[string]record.User{}
+	for _, login := range found {
+		if namesakes[login], _, err = r.UserByLogin(ctx, login); err != nil {
+			return nil, err
+		}
+	}
+	return namesakes, nil
 }

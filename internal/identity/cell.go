@@ -61,6 +61,20 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 	return numbers, ""
 }
 
+// ReadIdentifying is ReadNumbers for a list of people: a number that identifies nobody counts as none, and a cell of such numbers as empty.
+func ReadIdentifying(cell string) (numbers []Number, why string) {
+	numbers, why = ReadNumbers(cell)
+	if why == allMasked || why == "" && !slices.ContainsFunc(numbers, Number.Identifies) {
+		return nil, ""
+	}
+	for i, n := range numbers {
+		if !n.Identifies() {
+			numbers[i] = Number{}
+		}
+	}
+	return numbers, why
+}
+
 // readSpacedNumbers parses words as one number or as several: a space may stand within a number or between two.
 func readSpacedNumbers(words []string) ([]Number, string) {
 	n, why := ReadNumber(strings.Join(words, " "))

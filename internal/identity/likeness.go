@@ -66,6 +66,12 @@ func LooksLikeName(text string) bool {
 	return strings.ContainsRune(surnames, first) && !IsDescription(text)
 }
 
+// IsCommonName reports whether a text looks like a name and has a frequent surname. Many ordinary words begin with a rare one: 初中.
+func IsCommonName(text string) bool {
+	first, _ := utf8.DecodeRuneInString(foldedBareName(text))
+	return LooksLikeName(text) && strings.ContainsRune(surnames[:frequentSurnames*len("王")], first)
+}
+
 // MayBeName reports whether a text can be accepted as a name without asking the user: a Han name, a name in another script or
 // of several parts, or an organisation's name. If the result is false, the text may still be a name.
 func MayBeName(text string) bool {

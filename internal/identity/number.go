@@ -50,6 +50,22 @@ func (n Number) Hidden() string {
 // Complete reports whether every digit is known.
 func (n Number) Complete() bool { return n.full != "" && n.full == n.text }
 
+// Identifies reports whether the number tells its holder from a namesake. What stands in for a number does not: the 0 that a lookup
+// gives for an empty cell, a serial number, 123456, or a number that shows little more than its region.
+func (n Number) Identifies() bool {
+	const bornYearTo = bornFrom + 4
+	count := func(text string) int { return len(text) - strings.Count(text, "*") }
+	switch {
+	case n.card && len(n.shown) > bornYearTo:
+		return max(count(n.text[bornYearTo:]), count(n.shown[bornYearTo:])) > 1
+	case strings.Trim(n.shown, "0123456789") != "": // with letters
+		return true
+	case n.card: // the last four places
+		return n.shown != "0000"
+	}
+	return len(n.shown) > 4 && strings.Trim(n.shown, n.shown[:1]) != "" && !strings.HasPrefix("1234567890", n.shown)
+}
+
 // EighteenthBirthday returns the day on which the person turns 18 (民法典第十七条), if the number has the date of birth.
 func (n Number) EighteenthBirthday() (calendar.Date, bool) {
 	if n.born.IsZero() {
@@ -88,7 +104,7 @@ func ReadNumber(text string) (n Number, why string) {
 	text = compactNumber(text)
 	switch {
 	case !strings.ContainsAny(text, "0123456789") && strings.Contains(text, "*"):
-		return Number{}, "全部隐去了，无法比较，请留下前 6 位和后 4 位"
+		return Number{}, allMasked
 	case !strings.ContainsAny(text, "0123456789"):
 		return Number{}, ""
 	}
@@ -111,7 +127,10 @@ func ReadNumber(text string) (n Number, why string) {
 	return readOther(text)
 }
 
-const dateNotNumber = "是日期，不是证件号码"
+const (
+	dateNotNumber = "是日期，不是证件号码"
+	allMasked     = "全部隐去了，无法比较，请留下前 6 位和后 4 位"
+)
 
 // readCard parses an 18-digit identity number, or a company's code without letters (GB 32100); the last place may be X. It also returns
 // why the number is invalid, or "".

@@ -154,3 +154,15 @@ func FuzzReadNumbers(f *testing.F) {
 		}
 	})
 }
+
+func TestNumbersThatIdentifyNobody(t *testing.T) {
+	t.Parallel()
+	for text, identifies := range map[string]bool{
+		"0": false, "7": false, "0000": false, "000000": false, "123456": false, "999999999": false, "990102************": false,
+		"9901021987********": false, "******": false, "990102********1006": true, "1006": true, "E12345678": true, "990102198712271006": true,
+	} {
+		numbers, why := ReadIdentifying(text)
+		require.Empty(t, why, text)
+		require.Equal(t, identifies, numbers != nil, text)
+	}
+}

@@ -16,6 +16,8 @@ type Mention struct {
 	// Circle is an optional grouping key: within a group, the same name is the same person unless the numbers
 	// contradict.
 	Circle string
+	// Unnumbered means that nothing but the name identifies the person, so that each namesake is a Doubt.
+	Unnumbered bool
 }
 
 // Doubt is a pair of mentions that may be one person.
@@ -25,6 +27,8 @@ type Doubt struct {
 	// that agree in as many digits as a masked number shows. Otherwise they have the same name and numbers that may
 	// be the same: too few digits are visible, or they fit several people.
 	OneNumber bool
+	// Namesakes is true if one of the mentions is Unnumbered.
+	Namesakes bool
 }
 
 // Compare deduplicates people: for each mention it returns the index of the first mention of the same person. Equal names with equal
@@ -45,6 +49,7 @@ func Compare(mentions []Mention, same func(Doubt) bool) []int {
 		if len(names[name]) > 1 {
 			c.compareNumbers(names[name])
 			c.compareMistyped(names[name])
+			c.compareNamesakes(names[name])
 		}
 	}
 	c.compareNames()
@@ -137,6 +142,31 @@ func (c *comparison) compareNumbers(mentions []int) {
 			c.join(i, others[0])
 		} else if len(others) == 0 {
 			circles[m.Circle] = []int{i}
+		}
+	}
+}
+
+// maxNamesakes limits the people with whom an Unnumbered mention is compared: a list of masked names has hundreds of 王*.
+const maxNamesakes = 20
+
+// compareNamesakes takes mentions that share a name, and joins each Unnumbered one with the first person of whom c.same says so.
+func (c *comparison) compareNamesakes(mentions []int) {
+	var people []int
+	for _, i := range mentions {
+		if !c.mentions[i].Number.IsZero() && c.find(i) == i {
+			people = append(people, i)
+		}
+	}
+	for _, i := range mentions {
+		if !c.mentions[i].Unnumbered {
+			continue
+		}
+		latest := people[max(len(people)-maxNamesakes, 0):]
+		at := slices.IndexFunc(latest, func(j int) bool { return c.same(Doubt{First: min(i, j), Second: max(i, j), Namesakes: true}) })
+		if at >= 0 {
+			c.join(latest[at], i)
+		} else {
+			people = append(people, i)
 		}
 	}
 }

@@ -149,3 +149,11 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 func (t Tree) ErrMerged(u Unit) error {
 	return procedure.Errorf(procedure.Conflict, "unit.merged", "「%s」已并入「%s」，不能再变动。请改用并入后的单位，或者新建一个。", u.Name, t[u.MergedInto].Name)
 }
+
+// CommunityName returns the name of the unit with this code if it is a community, and else "".
+func (t Tree) CommunityName(code string) string {
+	if u := t[code]; u.Level == procedure.Community {
+		return u.Name
+	}
+	return ""
+}

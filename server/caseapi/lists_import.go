@@ -16,6 +16,7 @@ import (
 
 // ListKeeper stores imported lists of duties.
 type ListKeeper interface {
+	table.Memory
 	// ImportNextList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
 	ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
 }
@@ -87,7 +88,11 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	if err != nil {
 		return lists.Report{}, current, err
 	}
-	report, err := lists.Read(upload.Name, upload.Content, current.Items, upload.Answers)
+	answers, err := table.WithRemembered(ctx, s.Lists, district, upload.Answers)
+	if err != nil {
+		return lists.Report{}, current, err
+	}
+	report, err := lists.Read(upload.Name, upload.Content, current.Items, answers)
 	return report, current, err
 }
 
@@ -130,6 +135,9 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
 		return nil, errListChanged(current)
+	}
+	if err := s.Lists.SaveTableAnswers(ctx, in.District, r.Remembered(), access.From(ctx).Actor().Title(), s.Clock.Now()); err != nil {
+		return nil, err
 	}
 	return s.publishList(ctx, current, why, r.Items)
 }

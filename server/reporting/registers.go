@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -18,6 +19,7 @@ import (
 // Registers reads what cases have written into the registers of a district.
 type Registers interface {
 	RegisterImports
+	table.Memory
 	Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error)
 	// RegisterRows returns a page of rows, and marks which of their cases are within the scope.
 	RegisterRows(ctx context.Context, scope record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error)

@@ -159,7 +159,11 @@ func (s *Service) compareUpload(ctx context.Context, t RegisterTarget, r registe
 	if err := s.loadStoredRows(ctx, t, &r); err != nil {
 		return registers.Report{}, "", err
 	}
-	report, err := registers.Read(upload.Name, upload.Content, upload.Answers, r)
+	all, err := table.WithRemembered(ctx, s.Registers, t.Unit, upload.Answers)
+	if err != nil {
+		return registers.Report{}, "", err
+	}
+	report, err := registers.Read(upload.Name, upload.Content, all, r)
 	return report, upload.Name, err
 }
 
@@ -223,6 +227,9 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
 	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: callerNameOrID(ctx), At: s.Clock.Now()}
+	if err := s.Registers.SaveTableAnswers(ctx, t.Unit, report.Remembered(), i.By, i.At); err != nil {
+		return nil, err
+	}
 	i, err = s.Registers.ImportRegister(ctx, t.district, r.Registered, i, len(earlier), report.Rows)
 	return rest.Answer(i), err
 }

@@ -29,6 +29,7 @@ type form struct {
 
 func ofPeople(i importer) bool    { return i.people }
 func hasDocument(i importer) bool { return i.document > 0 }
+func ofCommunity(i importer) bool { return i.partial }
 func hasWord(i importer) bool     { return i.word > 0 }
 
 // remarked adds a column that says something of the second row.
@@ -105,17 +106,19 @@ var forms = map[string]form{
 		return g.with("学历", "初中", "高中", "本科", "初中").with("备注", "", "无", "/", "").with("更新日期", "2026-01-02", "2026-01-03", "", "").csv(t)
 	}},
 
-	"a struck row":          {make: struckRow, answers: []string{"none"}, want: leftOut},
-	"a struck row, wanted":  {make: struckRow, answers: []string{"keep"}},
-	"a struck part":         {make: named("林二" + strike + "郑五"), answers: []string{"none"}},
-	"an alarming remark":    {make: remarked("备注", "", "已注销"), answers: []string{"none"}, want: leftOut},
-	"a remark to correct":   {make: remarked("备注", "", "已注销"), answers: []string{"fix"}, want: rejected},
-	"an unknown remark":     {make: remarked("情况说明", "", "上月起不算了"), answers: []string{"not:0"}, want: leftOut},
-	"a harmless remark":     {make: remarked("情况说明", "", "周末在家"), answers: []string{"keep"}},
-	"a remark, no heading":  {make: remarked("", "", "走了"), answers: []string{"each", "none"}, want: leftOut},
-	"a column of yes or no": {make: remarked("有无资格", "有", "无"), answers: []string{"not:1"}, want: leftOut},
-	"a column of ticks":     {make: remarked("是否有效", "√", ""), answers: []string{"not:"}, want: leftOut},
-	"a column of codes":     {make: remarked("状态", "1", "0"), answers: []string{"not:1"}, want: leftOut},
+	"a struck row":              {make: struckRow, answers: []string{"none"}, want: leftOut},
+	"a struck row, wanted":      {make: struckRow, answers: []string{"keep"}},
+	"a struck part":             {make: named("林二" + strike + "郑五"), answers: []string{"none"}},
+	"an alarming remark":        {make: remarked("备注", "", "已注销"), answers: []string{"none"}, want: leftOut},
+	"a remark to correct":       {make: remarked("备注", "", "已注销"), answers: []string{"fix"}, want: rejected},
+	"an unknown remark":         {make: remarked("情况说明", "", "上月起不算了"), answers: []string{"not:0"}, want: leftOut},
+	"a harmless remark":         {make: remarked("情况说明", "", "周末在家")},
+	"a remark in unknown words": {make: remarked("情况说明", "", "跟儿子过去了"), answers: []string{"~none"}, want: leftOut},
+	"a rare value":              {make: remarked("去向", "", "海南"), answers: []string{"~none"}, want: leftOut},
+	"a remark, no heading":      {make: remarked("", "", "走了"), answers: []string{"each", "none"}, want: leftOut},
+	"a column of yes or no":     {make: remarked("有无资格", "有", "无"), answers: []string{"not:1"}, want: leftOut},
+	"a column of ticks":         {make: remarked("是否有效", "√", ""), answers: []string{"not:"}, want: leftOut},
+	"a column of codes":         {make: remarked("状态", "1", "0"), answers: []string{"not:1"}, want: leftOut},
 	"a sheet of those who have gone": {answers: []string{"none"}, want: leftOut, make: func(t *testing.T, _ importer, g grid) file {
 		return workbook(t, []string{"在册", "已注销"}, slices.Concat(g[:2], g[3:]), grid{g[0], g[2]})
 	}},
@@ -137,6 +140,36 @@ var forms = map[string]form{
 	"a sheet of deductions": {answers: []string{"none"}, want: leftOut, make: func(t *testing.T, _ importer, g grid) file {
 		return workbook(t, []string{"名册", "核减"}, g, grid{{"林二", "已注销"}})
 	}},
+	"a comment":                  {make: named("林二" + comment + "示例甲:\n三月已去世"), answers: []string{"none"}, want: leftOut},
+	"a comment in unknown words": {make: named("林二" + comment + "跟儿子过去了"), answers: []string{"not:0"}, want: leftOut},
+	"a colour without a legend":  {make: named("林二" + fill + "FFFF00"), answers: []string{"~none"}, want: leftOut},
+	"a colour with a legend": {answers: []string{"none"}, want: leftOut, make: func(t *testing.T, i importer, g grid) file {
+		return append(g.set(2, i.subject, "林二"+fill+"C6E0B4"), i.banner("注：绿色底的另案办理")).xlsx(t)
+	}},
+	"a legend whose colours are lost": {answers: []string{"keep"}, make: func(t *testing.T, i importer, g grid) file {
+		return append(grid{i.banner("登记表（标黄的另案办理）")}, g...).csv(t)
+	}},
+	"a coloured column": {make: func(t *testing.T, i importer, g grid) file {
+		for _, row := range g {
+			row[i.subject] += fill + "FFFF00"
+		}
+		return append(grid{i.banner("黄色为必填项")}, g...).xlsx(t)
+	}},
+	"a sheet with one remark in all rows": {answers: []string{"not:0"}, want: leftOut, make: func(t *testing.T, _ importer, g grid) file {
+		return workbook(t, []string{"Sheet1", "Sheet2"}, slices.Concat(g[:2], g[3:]), grid{g[0], g[2]}.with("去向", "随子女生活"))
+	}},
+	"a sheet with another title": {answers: []string{"none"}, want: leftOut, make: func(t *testing.T, i importer, g grid) file {
+		return workbook(t, []string{"Sheet1", "Sheet2"}, slices.Concat(grid{i.banner("登记表")}, g[:2], g[3:]), grid{i.banner("另案办理的"), g[0], g[2]})
+	}},
+	"a wide sheet beside the table": {make: func(t *testing.T, _ importer, g grid) file {
+		return workbook(t, []string{"名单", "考勤"}, g, grid{slices.Repeat([]string{"1"}, 250)})
+	}},
+	"a column of communities":         {applies: ofCommunity, make: remarked("所属社区", "槐荫", "听雨"), answers: []string{"none"}, want: leftOut},
+	"a column of committees":          {applies: ofCommunity, make: remarked("归属", "槐荫社区居委会", "听雨居委会"), answers: []string{"none"}, want: leftOut},
+	"registered in another community": {applies: ofCommunity, make: remarked("户籍所在社区", "槐荫社区", "听雨社区")},
+	"a section of another community": {applies: ofCommunity, answers: []string{"none"}, want: leftOut, make: func(t *testing.T, i importer, g grid) file {
+		return slices.Concat(grid{i.banner("梧桐里街道槐荫社区第七届居民委员会登记表")}, g[:2], g[3:], grid{i.banner("听雨社区"), g[2]}).xlsx(t)
+	}},
 	"an unknown word":             {applies: hasWord, make: unknownWord, answers: []string{"none"}, want: leftOut},
 	"an unknown word, to correct": {applies: hasWord, make: unknownWord, answers: []string{"fix"}, want: rejected},
 	"an error value":              {make: named("#REF!"), want: rejected},
@@ -145,7 +178,7 @@ var forms = map[string]form{
 	}},
 
 	"a remark behind a name":          {applies: ofPeople, make: named("林二（已故）"), answers: []string{"none"}, want: leftOut},
-	"a harmless remark behind a name": {applies: ofPeople, make: named("林二(楼长)"), answers: []string{"keep"}},
+	"a harmless remark behind a name": {applies: ofPeople, make: named("林二(楼长)"), answers: []string{"~keep"}},
 	"a remark without brackets":       {applies: ofPeople, make: named("林二已故"), answers: []string{"fix"}, want: rejected},
 	"a description for a name":        {applies: ofPeople, make: named("常年在外"), answers: []string{"none"}, want: leftOut},
 	"an unknown text for a name":      {applies: ofPeople, make: named("问过三次"), answers: []string{"fix"}, want: rejected},
@@ -203,7 +236,7 @@ func TestCorrections(t *testing.T) {
 		require.Empty(t, clean.Corrections, who)
 
 		broken := i.clean().set(2, i.subject, "#REF!").with("备注", "", "", "周末在家", "")
-		got := i.answered(t, withBanners(i, broken).xlsx(t), "keep")
+		got := i.answered(t, withBanners(i, broken).xlsx(t))
 		require.NoError(t, got.OfferCorrections())
 		g := opened(t, got.Corrections)
 		row := slices.IndexFunc(g, func(cells []string) bool { return slices.Contains(cells, "#REF!") })

@@ -13,13 +13,15 @@ import (
 )
 
 // grid is a sheet. In a workbook, a cell left is merged into the one to its left, a cell up into the one above, and text behind strike is
-// struck through.
+// struck through. Behind comment stands a comment on the cell, and behind fill its colour.
 type grid [][]string
 
 const (
-	left   = "<"
-	up     = "^"
-	strike = "~"
+	left    = "<"
+	up      = "^"
+	strike  = "~"
+	comment = "¶"
+	fill    = "§"
 )
 
 func (i importer) clean() grid {
@@ -95,6 +97,16 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 		require.NoError(t, err)
 		for r, row := range g {
 			for c, text := range row {
+				text, note, commented := strings.Cut(text, comment)
+				if commented {
+					require.NoError(t, book.AddComment(sheet, excelize.Comment{Cell: cell(r, c), Text: note}))
+				}
+				text, colour, coloured := strings.Cut(text, fill)
+				if coloured {
+					style, err := book.NewStyle(&excelize.Style{Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{colour}}})
+					require.NoError(t, err)
+					require.NoError(t, book.SetCellStyle(sheet, cell(r, c), cell(r, c), style))
+				}
 				switch kept, gone, partly := strings.Cut(text, strike); {
 				case text == left || text == up || text == "":
 					continue

@@ -1,9 +1,12 @@
 package tables
 
 import (
+	_ "embed"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,6 +50,9 @@ var (
 	today    = calendar.Date{Year: 2026, Month: 9, Day: 7}
 	subjects = []string{"陈一", "林二", "周三", "吴四"}
 )
+
+// community is the unit for which the rolls are read.
+const community = "槐荫社区"
 
 func card(n int) string {
 	return identity.NewCard("990101", calendar.Date{Year: 1950 + n, Month: 3, Day: 2}, 10+n)
@@ -96,7 +102,7 @@ var importers = map[string]importer{
 
 func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result, error) {
 	return func(name string, content []byte, answers map[string]string) (result, error) {
-		r, err := ballot.ReadRoll(name, content, ballot.Occasion{Counting: c, Answers: answers, Day: today}, ballot.DefaultLimits())
+		r, err := ballot.ReadRoll(name, content, ballot.Occasion{Counting: c, Answers: answers, Day: today, Community: community}, ballot.DefaultLimits())
 		got := result{Summary: r.Summary}
 		for _, l := range r.Lines {
 			var names []string
@@ -116,7 +122,8 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 
 func readVoters(mode rules.ElectionMode) func(string, []byte, map[string]string) (result, error) {
 	return func(name string, content []byte, answers map[string]string) (result, error) {
-		r, err := electorate.Read(name, content, electorate.Occasion{Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Mode: mode, Months: 6, Answers: answers})
+		r, err := electorate.Read(name, content, electorate.Occasion{Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Mode: mode, Months: 6, Answers: answers,
+			Community: community})
 		got, groups := result{Summary: r.Summary}, map[string]bool{}
 		for _, v := range r.Voters {
 			v.No, groups[v.Group] = "", true
@@ -188,6 +195,12 @@ type file struct {
 	content []byte
 }
 
+// What precedes an answer that is none to an open question.
+const (
+	assumed = "~" // it changes the first assumption that offers it, which must have marked a row
+	meaning = "=" // it gives a column its meaning: =出处:依据
+)
+
 // answered reads a file, and gives the answers in the order in which the questions come. It fails unless there are exactly as many.
 func (i importer) answered(t *testing.T, f file, answers ...string) result {
 	t.Helper()
@@ -195,17 +208,59 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 	for {
 		got, err := i.read(f.name, f.content, given)
 		require.NoError(t, err)
-		at := slices.IndexFunc(got.Questions, func(q table.Question) bool { return q.Answer == "" })
+		questions, answer := got.Questions, ""
+		if len(given) < len(answers) {
+			answer = answers[len(given)]
+		}
+		if chosen, ok := strings.CutPrefix(answer, meaning); ok {
+			head, means, _ := strings.Cut(chosen, ":")
+			columns := got.Grid.Sheets[0].Columns
+			given[columns[slices.IndexFunc(columns, func(c table.GridColumn) bool { return c.Head == head })].ID] = means
+			continue
+		}
+		fits := func(q table.Question) bool { return q.Answer == "" }
+		if value, ok := strings.CutPrefix(answer, assumed); ok {
+			questions, answer = got.Assumed, value
+			fits = func(q table.Question) bool { return given[q.ID] == "" && offers(q, value) }
+			require.Positive(t, got.DoubtRows, "no row is marked")
+		}
+		at := slices.IndexFunc(questions, fits)
 		if at < 0 {
-			require.Len(t, got.Questions, len(answers), "%+v", got.Questions)
+			require.Len(t, given, len(answers), "%+v %+v", got.Questions, got.Assumed)
+			i.checkReleasedAnswers(t, f, got)
 			return got
 		}
-		q := got.Questions[at]
-		require.Less(t, len(given), len(answers), "one more question: %+v", q)
-		answer := answers[len(given)]
-		require.True(t, slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == answer }), "%q does not answer %+v", answer, q)
-		given[q.ID] = answer
+		require.True(t, offers(questions[at], answer), "%q does not answer %+v", answer, questions[at])
+		given[questions[at].ID] = answer
 	}
+}
+
+func offers(q table.Question, answer string) bool {
+	return slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == answer })
+}
+
+// releasedAnswers are the answers by question ID that the release de3fe92 took for the file of a test, by the test's name.
+//
+//go:embed testdata/released-answers.json
+var releasedAnswers []byte
+
+var loadReleasedAnswers = sync.OnceValues(func() (all map[string]map[string]string, err error) {
+	err = json.Unmarshal(releasedAnswers, &all)
+	return all, err
+})
+
+// checkReleasedAnswers fails unless the answers that a client of the release sends for the test's file lead to want as well.
+func (i importer) checkReleasedAnswers(t *testing.T, f file, want result) {
+	t.Helper()
+	all, err := loadReleasedAnswers()
+	require.NoError(t, err)
+	if all[t.Name()] == nil {
+		return
+	}
+	got, err := i.read(f.name, f.content, all[t.Name()])
+	require.NoError(t, err)
+	require.Zero(t, table.CountUnanswered(got.Questions), "with the released answers: %+v", got.Questions)
+	require.Equal(t, want.entries, got.entries, "with the released answers")
 }
 
 func (r result) badRows() (rows []int) {

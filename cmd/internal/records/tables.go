@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -18,27 +19,39 @@ type tableFile struct {
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
+// numberedQuestions returns what --answer counts: the questions, then the assumptions.
+func numberedQuestions(s table.Summary) []table.Question {
+	return slices.Concat(s.Questions, s.Assumed)
+}
+
 // readWithAnswers calls the table parser once repeatedly, adding the answers from f.answers to its questions, until no answer is new.
-func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table.Question, error)) error {
-	answers := map[string]string{}
+// It refuses answers that were written for more questions than the file raises, because they may belong to other ones.
+func (f tableFile) readWithAnswers(once func(answers map[string]string) (table.Summary, error)) error {
+	answers, numbers := map[string]string{}, map[string]bool{}
 	for {
-		questions, err := once(answers)
+		s, err := once(answers)
 		if err != nil {
 			return err
 		}
 		before := len(answers)
-		for i, q := range questions {
-			choice, given := f.answers[strconv.Itoa(i+1)]
-			if given && (choice < 1 || choice > len(q.Choices)) {
+		for i, q := range numberedQuestions(s) {
+			number := strconv.Itoa(i + 1)
+			choice, given := f.answers[number]
+			if !given || numbers[number] || i >= len(s.Questions) && table.CountUnanswered(s.Questions) > 0 {
+				continue // an answer may bring further questions, which come before the assumptions
+			}
+			if choice < 1 || choice > len(q.Choices) {
 				return fmt.Errorf("第 %d 问有 %d 项可选，没有第 %d 项", i+1, len(q.Choices), choice)
 			}
-			if given {
-				answers[q.ID] = q.Choices[choice-1].Value
-			}
+			answers[q.ID], numbers[number] = q.Choices[choice-1].Value, true
 		}
-		if len(answers) == before {
-			return nil
+		if len(answers) > before {
+			continue
 		}
+		if len(answers) > 0 && len(numbers) < len(f.answers) && table.CountUnanswered(s.Questions) == 0 {
+			return fmt.Errorf("回答了 %d 问，这张表只有 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(f.answers), len(numberedQuestions(s)))
+		}
+		return nil
 	}
 }
 
@@ -52,6 +65,13 @@ func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 	}
 	if len(s.Bad) > 0 {
 		return fmt.Errorf("表里有 %d 处须先改好，没有导入", len(s.Bad))
+	}
+	for i, q := range s.Assumed {
+		fmt.Fprintf(out, "第 %d 问（可以不答）：%s\n", len(s.Questions)+i+1, q.Text)
+		printChoices(out, q)
+	}
+	for _, d := range s.Doubts {
+		fmt.Fprintf(out, "%s 请核对：%s%s\n", d.At(), d.Column, d.Why)
 	}
 	for _, n := range s.Notes {
 		fmt.Fprintln(out, n)
@@ -72,14 +92,22 @@ func requireAnswers(out io.Writer, questions []table.Question) error {
 			continue
 		}
 		fmt.Fprintf(out, "第 %d 问：%s\n", i+1, q.Text)
-		for n, c := range q.Choices {
-			fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
-		}
+		printChoices(out, q)
 	}
 	if n := table.CountUnanswered(questions); n > 0 {
 		return fmt.Errorf("有 %d 处拿不准，没有导入。请用 --answer 回答，如第 1 问选第 2 项：--answer 1=2", n)
 	}
 	return nil
+}
+
+// printChoices prints the numbered choices of a question, and marks the one that holds.
+func printChoices(out io.Writer, q table.Question) {
+	for n, c := range q.Choices {
+		if c.Value == q.Answer {
+			c.Label += "（按这一项）"
+		}
+		fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
+	}
 }
 
 // readFile reads at most most+1 bytes of a file, so that the caller can detect one that is too large.

@@ -2,6 +2,7 @@
 package lists
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -70,6 +71,29 @@ var kindWords = func() func(string) string {
 	}
 	return table.Synonyms(all)
 }()
+
+var (
+	negativeTitle = regexp.MustCompile(`负面|不应|不得|禁止|不予|不再|不属于`)
+	dutyTitle     = regexp.MustCompile(`职责|履职|自治`)
+	otherTitle    = regexp.MustCompile(`[不非]|取消|退出`)
+)
+
+// guessKind suggests the kind that the title of a list names, such as 社区协助政府工作事项指导目录, if it names only one. The text of a
+// cell suggests nothing.
+func guessKind(head, title string) string {
+	duty, assist := dutyTitle.MatchString(title), strings.Contains(title, "协助")
+	switch {
+	case head != "" || strings.Contains(title, "负面") && (duty || assist):
+		return ""
+	case negativeTitle.MatchString(title):
+		return "负面"
+	case duty == assist || otherTitle.MatchString(title):
+		return ""
+	case duty:
+		return "职责"
+	}
+	return "协助"
+}
 
 func setKind(i *procedure.ListItem, text string) string { // the result is why text is invalid, or ""
 	for kind, title := range kindTitles {

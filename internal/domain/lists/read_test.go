@@ -99,7 +99,7 @@ func TestWhatIsWrongIsSaidByRow(t *testing.T) {
 	require.Equal(t, map[int]string{2: "类别只能填职责、协助、负面", 3: "事项没有填写", 4: "有效期至不是日期，写作 2026-12-31；长期有效的不填", 6: "事项与第 5 行相同"}, why)
 	require.Len(t, r.Notes, 1, "a prohibition that nothing finds is pointed out")
 
-	_, err := Read("a.csv", []byte("姓名,电话\n甲,1\n"), nil, nil)
+	_, err := Read("a.csv", []byte("姓名\n甲\n"), nil, nil)
 	require.ErrorContains(t, err, "姓名")
 	_, err = Read("a.xls", []byte("x"), nil, nil)
 	require.ErrorContains(t, err, ".xlsx")

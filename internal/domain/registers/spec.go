@@ -74,6 +74,7 @@ func (r Register) fields() []procedure.Column {
 func (r Register) buildLayout() layout {
 	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
+	l.Community = record.Tree(r.Units).CommunityName(r.Unit)
 	for i, c := range r.fields() {
 		if isImported(c) || r.isKeyField(c.Field) {
 			l.add(r.tableColumn(c))

@@ -1,34 +1,12 @@
 package roll
 
 import (
-	"context"
-	"maps"
-	"time"
-
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 )
 
 // TruncateList cuts a list of an import report to table.MaxReported entries.
 func TruncateList[T any](list []T) []T { return list[:min(len(list), table.MaxReported)] }
-
-// TableAnswers stores what each unit has answered about the headings of its spreadsheets.
-type TableAnswers interface {
-	// TableAnswers returns a unit's stored answers by question ID.
-	TableAnswers(ctx context.Context, unit string) (map[string]string, error)
-	// SaveTableAnswers adds answers to those stored.
-	SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
-}
-
-// Answers returns a unit's stored answers to import questions, by question ID, overridden by those given with this upload.
-func Answers(ctx context.Context, stored TableAnswers, unit string, given map[string]string) (map[string]string, error) {
-	answers, err := stored.TableAnswers(ctx, unit)
-	if err != nil {
-		return nil, err
-	}
-	maps.Copy(answers, given)
-	return answers, nil
-}
 
 // Import checks the preconditions for importing one kind of roll. Its fields are that kind's name and error codes.
 type Import struct {

@@ -87,7 +87,7 @@ func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) 
 		choices = []table.Choice{{Value: yes, Label: "楼栋、单元、房号"}, {Value: storey, Label: "楼栋、楼层、房号"}, choices[1]}
 	}
 	answer, _ := t.Ask(table.Question{
-		Row: row.Number, Column: t.Head(p.Address), About: fmt.Sprintf("numbers\n%d", a.Bare), Choices: choices,
+		Row: row.Number, Column: t.Head(p.Address), About: fmt.Sprintf("numbers\n%d", a.Bare), Choices: choices, Default: yes,
 		Text: fmt.Sprintf("%s的“%s”里，各个数字依次是什么？文件里这样写的，都照这个回答。", row.At(), table.Shorten(row.Text(p.Address))),
 	})
 	if answer == storey {

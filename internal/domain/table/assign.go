@@ -1,10 +1,9 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 )
 
 // The values of an answer about a column: a heading of the file, one word for all rows, the name of the sheet, the titles of the sections.
@@ -67,10 +66,8 @@ func (f *finder) inferFromTitles(b *block) {
 			continue
 		}
 		word := c.Meaning(bareTitle(b.sheet))
-		for _, l := range b.above {
-			if countFilled(l) == 1 && word == "" {
-				word = c.Meaning(bareTitle(b.ownCells(l, true)[0].Text))
-			}
+		for _, title := range b.titles() {
+			word = cmp.Or(word, c.Meaning(bareTitle(title)))
 		}
 		if word != "" {
 			b.fixed[i] = word
@@ -110,103 +107,6 @@ func (f *finder) readSections(b *block, column int) {
 		}
 		s.values[column] = word
 	}
-}
-
-// sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
-var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
-
-// askMissing asks where the values of each required column that b lacks come from, applies the answers, and removes those columns from
-// b.missing. Similar sheets in all share a question. It asks nothing if b lacks more columns than it has, unless Spec.Custom is set.
-func (f *finder) askMissing(b *block, all []*block) {
-	absent := len(b.missing)
-	b.missing = slices.DeleteFunc(b.missing, func(i int) bool {
-		c := f.spec.Columns[i]
-		choices := f.sourceChoices(b, c)
-		if len(choices) == 0 || absent > len(b.columns) && !f.spec.Custom {
-			return false // there is nothing to choose from, or it is another table
-		}
-		kind := func(b *block) string {
-			if c.Kind != Word {
-				return ""
-			}
-			return sheetSerial.ReplaceAllString(b.sheet, "")
-		}
-		q := Question{Column: c.Head, About: "missing\n" + b.headingsKey(), Choices: choices, Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
-		if len(b.sections) > 0 {
-			q.About += "\nsections"
-		}
-		answer := separate
-		if !slices.ContainsFunc(all, func(other *block) bool { return other.sheet != b.sheet }) {
-			answer = f.askAboutColumns(q)
-		} else if slices.ContainsFunc(all, func(o *block) bool {
-			return o.sheet != b.sheet && kind(o) == kind(b) && o.headingsKey() == b.headingsKey()
-		}) {
-			shared := q
-			shared.About, shared.Choices = q.About+"\nsheets\n"+kind(b), append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
-			shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-			answer = f.askAboutColumns(shared)
-		}
-		if answer == separate {
-			b.named = b.named || c.PerSheet && c.Kind == Word
-			q.About += "\nsheet\n" + b.sheet
-			q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-			answer = f.askAboutColumns(q)
-		}
-		switch word, fixed := strings.CutPrefix(answer, byWord); {
-		case fixed:
-			b.fixed[i] = word
-		case answer == bySheet:
-			b.fixed[i], b.named = b.sheet, !alarmingText.MatchString(b.sheet)
-		case answer == byTitle:
-			b.fixed[i] = b.buildingOrGroupInTitle()
-		case answer == bySection:
-			f.readSections(b, i)
-		case answer != "":
-			b.assignColumn(i, strings.TrimPrefix(answer, byHeading))
-		}
-		return true
-	})
-}
-
-// sourceChoices returns where the values of an absent column may come from.
-func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
-	if (c.PerSheet || c.Kind == Word) && len(b.sections) > 0 {
-		choices = append(choices, Choice{Value: bySection, Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title))})
-	}
-	if c.PerSheet && c.Kind != Word && b.sheet != "" {
-		choices = append(choices, Choice{Value: bySheet, Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet))})
-	}
-	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
-		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
-	}
-	words := strings.Fields(c.Default)
-	if c.Kind == Word {
-		words = c.Words
-	}
-	for _, w := range words {
-		choices = append(choices, Choice{Value: byWord + w, Label: "每一行都是“" + w + "”"})
-	}
-	for _, at := range b.unused {
-		sample := b.sample(at)
-		// A number is none of the words, and 使用面积 is no 建筑面积.
-		if sample != "" && (len(words) == 0 || !isDigits(sample)) && (c.Kind != Amount || !harmlessHeading.MatchString(b.columnKey(at))) {
-			choices = append(choices, Choice{Value: byHeading + b.columnKey(at), Label: "是“" + b.title(at) + "”这一列，如 " + sample})
-		}
-	}
-	return choices
-}
-
-// titledPart is a building or a group in a title: 第一居民小组选民登记表.
-var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
-
-// buildingOrGroupInTitle returns the building or residents' group that a title above the headings names, such as 3号楼, or "".
-func (b *block) buildingOrGroupInTitle() string {
-	for _, l := range b.above {
-		if part := titledPart.FindString(lineText(l)); part != "" {
-			return part
-		}
-	}
-	return ""
 }
 
 // columnKey identifies a column of the sheet in questions and answers.

@@ -3,6 +3,7 @@ package table
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -18,13 +19,17 @@ type block struct {
 	heads    []heading // by column of the sheet
 	foreign  []bool    // by column of the sheet: the column belongs to another block beside this one
 
-	columns  map[int][]int  // by column of the Spec: the columns of the sheet, the main one first
-	fixed    map[int]string // by column of the Spec: one value for all rows
-	missing  []int          // required columns that are not there
-	ticked   map[int]string // by column of the sheet: the word that a mark in it stands for
-	named    bool           // the name of the sheet has given a value
-	declined int            // the sheet's column right of names that the user chose not to import (their identity numbers); 0: none
-	unused   []int          // columns of the sheet that no column of the Spec has
+	sheetIndex  int // of the sheet in the file
+	firstColumn int // of the sheet, if the block stands beside another
+
+	columns map[int][]int   // by column of the Spec: the columns of the sheet, the main one first
+	fixed   map[int]string  // by column of the Spec: one value for all rows
+	missing []int           // required columns that are not there
+	ticked  map[int]string  // by column of the sheet: the word that a mark in it stands for
+	named   bool            // the name of the sheet has given a value
+	chosen  map[int]bool    // by column of the sheet: the user has given it its meaning
+	further []map[int][]int // like columns, for each further person of a row
+	unused  []int           // columns of the sheet that no column of the Spec has
 
 	records   []record // the lines that are data
 	sections  []*section
@@ -32,7 +37,8 @@ type block struct {
 	footnotes []string
 	totals    []*line
 	remarks   []remark
-	units     map[int]string // by Money column of the Spec
+	counted   map[int]*contents // see contentsOf
+	units     map[int]string    // by Money column of the Spec
 }
 
 // headRow returns the number of the block's last heading row.
@@ -41,9 +47,18 @@ func (b *block) headRow() int { return b.headRows[len(b.headRows)-1].number }
 // owns reports whether a column of the sheet belongs to the block.
 func (b *block) owns(at int) bool { return at >= len(b.foreign) || !b.foreign[at] }
 
+// width returns how many columns the block's rows have.
+func (b *block) width() int {
+	width := len(b.heads)
+	for _, l := range b.lines {
+		width = max(width, len(l.cells))
+	}
+	return width
+}
+
 // head returns the heading of a column of the sheet, or nil.
 func (b *block) head(at int) heading {
-	if at < len(b.heads) {
+	if at >= 0 && at < len(b.heads) {
 		return b.heads[at]
 	}
 	return nil
@@ -70,8 +85,12 @@ func (b *block) headingsKey() string {
 
 const maxBlocks = 100
 
+// figures is a value that no heading is: a number, a telephone.
+var figures = regexp.MustCompile(`^[0-9.]+$|[0-9]{5}`)
+
 // findBlocks finds the tables of a sheet by their heading rows, below or beside each other. It may ask the user, and stops at maxBlocks.
-func (f *finder) findBlocks(s *sheet) []*block {
+// With unknown, the widest row at the top is taken for the headings if none is known.
+func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
 		n := len(f.names.match(l.cells))
@@ -82,8 +101,10 @@ func (f *finder) findBlocks(s *sheet) []*block {
 			best, most = i, n
 		}
 	}
-	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && f.spec.Custom && len(first) > 0 {
-		if widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) }); countFilled(widest) > 2 {
+	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && len(first) > 0 {
+		widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) })
+		headed := countFilled(widest) > 1 && !slices.ContainsFunc(widest.cells, func(c Cell) bool { return figures.MatchString(c.Text) })
+		if !widest.tooWide && f.spec.Custom && countFilled(widest) > 2 || unknown && headed {
 			best = slices.IndexFunc(first, func(l line) bool { return l.number == widest.number })
 		}
 	}
@@ -151,6 +172,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 			to = subjects[n+1] - subjects[0] + begin
 		}
 		half := *b
+		half.firstColumn = from
 		half.label = strings.TrimSpace(fmt.Sprintf("%s %s 列起", b.sheet, columnName(from)))
 		half.heads, half.foreign = slices.Clone(b.heads), make([]bool, f.spec.Limits.Columns)
 		for at := begin; at < len(half.foreign); at++ {
@@ -164,13 +186,15 @@ func (f *finder) splitSideBySide(b *block) []*block {
 	return all
 }
 
-// matchColumns sets b.columns, b.missing, b.unused and b.ticked by matching the sheet's columns to the Spec's, by heading or content.
+// matchColumns sets b.columns, b.missing, b.unused and b.ticked by matching the sheet's columns to the Spec's, by the user's
+// choice, by heading or by content.
 // It asks the user if several columns fit, and sets f.Corrected if the headings are those of a file of corrections.
 func (f *finder) matchColumns(b *block) {
 	best, more := f.names.find(b.heads)
+	f.applyMeanings(b, best, more)
 	f.Corrected = f.Corrected || slices.ContainsFunc(b.heads, func(h heading) bool { return h.key() == reasonHead })
 	unfilled := f.dropEmptyColumns(b, best)
-	f.dropUnusedFallbacks(best)
+	f.dropUnusedFallbacks(b, best)
 	f.detectByContent(b, best)
 	for i, cells := range unfilled {
 		if !f.hasSubstitute(i, best) {
@@ -181,21 +205,18 @@ func (f *finder) matchColumns(b *block) {
 	for _, i := range slices.Sorted(maps.Keys(best)) {
 		b.columns[i] = slices.Concat(f.askWhichHeading(b, i, best[i]), more[i])
 	}
-	used, width := map[int]bool{}, len(b.heads)
+	used := map[int]bool{}
 	for _, cells := range slices.Concat(slices.Collect(maps.Values(b.columns)), slices.Collect(maps.Values(unfilled))) {
 		for _, at := range cells {
 			used[at] = true
 		}
-	}
-	for _, l := range b.lines {
-		width = max(width, len(l.cells))
 	}
 	if i := slices.IndexFunc(f.spec.Columns, isRequiredWordColumn); i >= 0 && b.columns[i] == nil {
 		if b.ticked = f.tickColumns(b.heads); b.ticked != nil {
 			b.missing = slices.DeleteFunc(b.missing, func(missing int) bool { return missing == i })
 		}
 	}
-	for at := range width {
+	for at := range b.width() {
 		if b.owns(at) && !used[at] && b.ticked[at] == "" && b.head(at).key() != reasonHead {
 			b.unused = append(b.unused, at)
 		}
@@ -252,10 +273,10 @@ func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 
 // dropUnusedFallbacks deletes from headings the Fallback columns that replace no absent column. A file of corrected rows
 // (f.Corrected) keeps them all, because single rows may need them.
-func (f *finder) dropUnusedFallbacks(headings map[int][]int) {
+func (f *finder) dropUnusedFallbacks(b *block, headings map[int][]int) {
 	spare := map[int][]int{}
 	for i, cells := range headings {
-		if f.spec.Columns[i].Fallback && !f.Corrected {
+		if f.spec.Columns[i].Fallback && !f.Corrected && !b.chosen[cells[0]] {
 			spare[i] = cells
 			delete(headings, i)
 		}

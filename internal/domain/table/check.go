@@ -116,7 +116,7 @@ func (t *Table) fillDown() {
 		}
 		first := t.Rows[empty[0]]
 		answer, _ := t.Ask(Question{
-			Row: first.Number, Column: c.Head, About: "sparse",
+			Row: first.Number, Column: c.Head, About: "sparse", Default: "yes",
 			Text:    fmt.Sprintf("%s等 %d 行的“%s”空着。是和上面写了的那一行相同吗？", first.At(), len(empty), c.Head),
 			Choices: []Choice{{Value: "yes", Label: "相同，照上面读"}, {Value: "no", Label: "不是，本来就没有写"}},
 		})
@@ -175,13 +175,22 @@ func (t *Table) readWords() {
 // askWord asks which value of a Word column an unknown text means. It returns that word, leaveOut, pointOut, or "" if unanswered.
 func (t *Table) askWord(row *Row, column int, text string) string {
 	c := t.spec.Columns[column]
-	answer, _ := t.Ask(Question{
-		Row: row.Number, Column: c.Head, About: "word\n" + text,
-		Text: fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text)),
-		Choices: append(c.wordsAsChoices(), Choice{Value: leaveOut, Label: cmp.Or(c.Labels[""], "这些行不列入")},
-			Choice{Value: pointOut, Label: "各行不一样，逐行指出来"}),
-	})
+	q := wordQuestion(c, text)
+	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text))
+	if cells := row.block.columns[column]; len(cells) > 0 {
+		q.Default = c.suggestedBy(row.block.columnKey(cells[0]), text)
+	}
+	answer, answered := t.Ask(q)
+	if !answered {
+		row.Doubt(column, "“%s”算哪一种，还没有回答", Shorten(text))
+	}
 	return answer
+}
+
+// wordQuestion returns the question, without its text, about an unknown text in the Word column c.
+func wordQuestion(c Column, text string) Question {
+	return Question{Column: c.Head, About: "word\n" + norm.NFKC.String(text), Choices: append(c.wordsAsChoices(),
+		Choice{Value: leaveOut, Label: cmp.Or(c.Labels[""], "这些行不列入")}, Choice{Value: pointOut, Label: "各行不一样，逐行指出来"})}
 }
 
 // AskBlank asks once which value the empty cells of a Word column mean, and returns it, or the first allowed value until answered.

@@ -35,7 +35,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			if known {
 				called = f.spec.Columns[name.column].Head
 			}
-			if head == nil || head.key() == reasonHead || !isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
+			if head == nil || b.chosen[at] || head.key() == reasonHead || !isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
 				continue
 			}
 			if known {

@@ -60,11 +60,20 @@ type sheet struct {
 	rows []line // those that have a filled cell
 }
 
+func (s sheet) isTooWide() bool {
+	return slices.ContainsFunc(s.rows, func(l line) bool { return l.tooWide })
+}
+
 type line struct {
 	number int
 	hidden bool
 	cells  []Cell
 	rest   map[int]string // by column: what is left of a cell of which only a part is struck through
+
+	tints   []tint // by column; nil if no cell has a colour
+	comment string // the comments (批注) on its cells
+	tooWide bool   // it has cells beyond Limits.Columns, which were dropped
+	id      string // see lineID
 }
 
 func hiddenSheetNote(name string) Note {
@@ -117,6 +126,9 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	}
 	if err != nil {
 		return nil, nil, spec.explainDecodingError(err)
+	}
+	if len(sheets) == 1 && sheets[0].isTooWide() {
+		return nil, nil, spec.errTooWide()
 	}
 	return sheets, notes, nil
 }

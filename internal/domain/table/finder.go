@@ -19,44 +19,37 @@ type finder struct {
 // findTable finds the tables of all sheets, matches their columns, and reads their rows into f.all unless a question about the columns is
 // open. It refuses a file without headings, without a required column, without rows or with too many rows.
 func (f *finder) findTable(sheets []sheet) error {
-	var all []*block
-	for i := range sheets {
-		s := &sheets[i]
-		found := f.findBlocks(s)
-		if s.name == helpSheet && len(all) > 0 { // the instructions of a template are no table
-			continue
-		}
-		all = append(all, found...)
-		if len(found) == 0 && len(s.rows) > 0 && len(sheets) > 1 {
-			f.Note(s.name, 0, "没有表头，没有读")
-			f.noteMentions(s)
-		}
-	}
-	if len(all) == 0 {
-		return f.errNoHeadings(sheets)
+	all, err := f.findAllBlocks(sheets)
+	if err != nil {
+		return err
 	}
 	for _, b := range all {
 		f.matchColumns(b)
 		f.findRecords(b)
+		f.dropTopicColumns(b)
 		f.inferFromTitles(b)
 	}
+	f.blocks = slices.Clone(all)
+	all = slices.DeleteFunc(all, func(b *block) bool { return f.Answers[b.sheetID()] == NotImported })
 	all = f.chooseBlocks(all)
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.label != all[0].label }) {
 		for _, b := range all {
 			b.label = ""
 		}
 	}
-	for _, b := range all {
-		f.askMissing(b, all)
-		if len(b.missing) > 0 {
-			return f.errMissingColumns(b)
-		}
+	f.findMissing(all)
+	if i := slices.IndexFunc(all, func(b *block) bool { return len(b.missing) > 0 }); i >= 0 {
+		return f.errMissingColumns(all[i])
 	}
 	all = f.dropRepeatedSheets(all)
 	f.askUnused(all)
 	if f.blocked {
 		return nil
 	}
+	f.askCommunities(all)
+	f.askTitles(all)
+	f.askComments(all)
+	f.askColours(all, findLegend(sheets, f.blocks))
 	f.readBlocks(all)
 	switch {
 	case len(f.all) == 0 && CountUnanswered(f.Questions) == 0:
@@ -67,9 +60,45 @@ func (f *finder) findTable(sheets []sheet) error {
 	return nil
 }
 
+// findAllBlocks returns the tables of all sheets. If no sheet has known headings, the user names the columns of those that look like
+// tables. It refuses a file without any, and a table with too many columns.
+func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
+	found := make([][]*block, len(sheets))
+	for _, unknown := range []bool{false, true} {
+		if slices.ContainsFunc(found, func(blocks []*block) bool { return len(blocks) > 0 }) {
+			break
+		}
+		for i := range sheets {
+			found[i] = f.findBlocks(&sheets[i], unknown)
+		}
+	}
+	var all []*block
+	headless := !slices.ContainsFunc(found, func(blocks []*block) bool { return len(blocks) > 0 })
+	for i := range sheets {
+		s := &sheets[i]
+		switch {
+		case s.name == helpSheet && len(all) > 0: // the instructions of a template are no table
+		case s.isTooWide() && (len(found[i]) > 0 || headless):
+			return nil, f.spec.refuse("too_large", "工作表“%s”的列过多：至多 %d 列", Shorten(s.name), f.spec.Limits.Columns)
+		case len(found[i]) > 0:
+			for _, b := range found[i] {
+				b.sheetIndex = i
+			}
+			all = append(all, found[i]...)
+		case len(s.rows) > 0 && len(sheets) > 1:
+			f.Note(s.name, 0, "没有表头，没有读")
+			f.noteMentions(s)
+		}
+	}
+	if headless {
+		return nil, f.errNoHeadings(sheets)
+	}
+	return all, nil
+}
+
 // askAboutColumns asks q, and returns the answer or "". No row is read until q is answered; the answer holds for the next such file.
 func (f *finder) askAboutColumns(q Question) string {
-	q.Keep = true
+	q.remember = true
 	answer, answered := f.Ask(q)
 	f.blocked = f.blocked || !answered
 	return answer

@@ -2,7 +2,9 @@ package table
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 )
 
 // maxMergedCells limits how many cells merged ranges may fill: one range in a tiny file could otherwise produce millions.
@@ -41,20 +43,52 @@ func (g *grid) put(p place, c Cell, rest string) error {
 	if c == (Cell{}) {
 		return nil
 	}
-	if p.column >= g.spec.Limits.Columns {
-		return g.spec.errTooWide()
-	}
 	l := g.getOrAddLine(p.row)
 	l.hidden = l.hidden || p.hidden
-	g.widen(l, p.column)
+	beyond := p.column >= g.spec.Limits.Columns
+	if !beyond {
+		g.widen(l, p.column)
+	}
 	if g.used.cells > maxCells || g.used.rows > g.spec.Limits.Rows+maxBesides {
 		return errSize
+	}
+	if beyond { // only a sheet that has the table is refused for it
+		l.tooWide = true
+		return nil
 	}
 	if old := l.cells[p.column]; old != (Cell{}) && old != c {
 		return errShape
 	}
 	l.setCell(p.column, c, rest)
 	return nil
+}
+
+// paint gives a colour to a cell that put has stored. An empty cell has none.
+func (g *grid) paint(p place, t tint) {
+	at, known := g.index[p.row]
+	if t == (tint{}) || !known || p.column >= len(g.lines[at].cells) {
+		return
+	}
+	l := &g.lines[at]
+	l.tints = append(l.tints, make([]tint, max(p.column+1-len(l.tints), 0))...)
+	l.tints[p.column] = t
+}
+
+// commentAuthor is the line with which a spreadsheet begins a comment.
+var commentAuthor = regexp.MustCompile(`^[^\n]{0,30}[:：]\s*\n`)
+
+// comment adds the text of a comment to a row that has a cell. It must be called before finish.
+func (g *grid) comment(row int, text string) {
+	at, known := g.index[row]
+	text = strings.TrimSpace(commentAuthor.ReplaceAllStringFunc(text, func(author string) string {
+		if isAlarming(author) {
+			return author
+		}
+		return ""
+	}))
+	if known && text != "" && len(g.lines[at].comment) < gridText {
+		g.lines[at].comment = strings.TrimPrefix(g.lines[at].comment+entrySeparator+text, entrySeparator)
+	}
 }
 
 // setCell stores c in the column, and for a struck-through cell also rest, the part of its text that is not struck through.

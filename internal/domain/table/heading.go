@@ -186,12 +186,17 @@ func (n names) find(heads []heading) (best, more map[int][]int) {
 			best[i] = append(best[i], at)
 		}
 	}
+	promoteFurther(best, more)
+	return best, more
+}
+
+// promoteFurther moves the first heading of further entries from more to best, for each column that has no other.
+func promoteFurther(best, more map[int][]int) {
 	for i, cells := range more {
-		if best[i] == nil {
+		if best[i] == nil && len(cells) > 0 {
 			best[i], more[i] = cells[:1], cells[1:]
 		}
 	}
-	return best, more
 }
 
 // match reads one row as headings, and returns the indexes of its cells for each column of the Spec that they name.
@@ -261,34 +266,4 @@ func (n names) isLowerRow(heads, lower line) bool {
 		}
 	}
 	return merged || named && spanned && (gap || countFilled(lower) > 1 && countFilled(heads) < countFilled(lower))
-}
-
-// resembles reports whether a folded heading contains one of the column's names (of 3 or more characters), or differs by one character
-// from one (of 4 or more) without negating it.
-func (c Column) resembles(heading string) bool {
-	for _, name := range append([]string{c.Head}, c.Also...) {
-		name = c.withoutUnit(name)
-		if long := len([]rune(name)); long >= 3 && strings.Contains(heading, name) || long >= 4 && editDistance(heading, name) == 1 && !isNegated(heading, name) {
-			return true
-		}
-	}
-	return false
-}
-
-// isNegated reports whether only one of two headings has a word that turns its meaning around: 是否已售 is not 是否未售.
-func isNegated(a, b string) bool {
-	const negating = "未不无非离"
-	return strings.ContainsAny(a, negating) != strings.ContainsAny(b, negating)
-}
-
-// editDistance returns the edit distance between a and b, capped at 2.
-func editDistance(a, b string) int {
-	x, y := []rune(a), []rune(b)
-	for len(x) > 0 && len(y) > 0 && x[0] == y[0] {
-		x, y = x[1:], y[1:]
-	}
-	for len(x) > 0 && len(y) > 0 && x[len(x)-1] == y[len(y)-1] {
-		x, y = x[:len(x)-1], y[:len(y)-1]
-	}
-	return min(max(len(x), len(y)), 2)
 }

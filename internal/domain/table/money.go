@@ -109,7 +109,7 @@ func formatYuan(fen int64) string { return fmt.Sprintf("%d.%02d", fen/100, fen%1
 // Fen parses the cell as an amount in yuan, and returns it in fen. On failure, why gives the reason in Chinese; for an ambiguous
 // text such as 1.200, whose point may group thousands, why names both readings.
 func (c Cell) Fen() (fen int64, why string) {
-	text := c.Text
+	text := c.Rounded() // a formula leaves more decimals than the sheet shows
 	if c.Number || len(rules.YuanReadings(text)) < 2 {
 		text = paddedSum.ReplaceAllString(text, "$1")
 	}

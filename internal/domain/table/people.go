@@ -46,7 +46,7 @@ func (t *Table) readNames() {
 }
 
 // askBracketed asks about each bracketed remark or footnote mark after a name, except those that distinguish namesakes, and applies the
-// answer to the name and the row. asked collects the remarks; a row with a new remark beyond maxAsked is rejected without a question.
+// answer to the name and the row. asked collects the remarks for decideValue.
 func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	cell := &row.Cells[column]
 	if !strings.ContainsAny(cell.Text, "（(【["+footnoteSigns) {
@@ -54,25 +54,26 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	}
 	for _, m := range slices.Concat(bracketedRemark.FindAllStringSubmatch(cell.Text, -1), footnoteMark.FindAllStringSubmatch(cell.Text, -1)) {
 		note := removeSpaces(m[1])
-		if namesakeRemark.MatchString(note) && !alarmingText.MatchString(note) || m[0] == cell.Text {
+		if namesakeRemark.MatchString(note) && !isAlarming(note) || m[0] == cell.Text {
 			continue
 		}
 		const retain = "retain"
-		answer, choices := pointOut, t.rowChoices("照样列入，姓名里不带这几个字")
-		if !alarmingText.MatchString(note) {
+		choices := t.rowChoices("照样列入，姓名里不带这几个字")
+		if !isAlarming(note) {
 			choices = slices.Insert(choices, 1, Choice{Value: retain, Label: "是区分同名的，留在姓名里"})
 		}
-		if asked[note] || len(asked) < maxAsked {
-			asked[note] = true
-			answer, _ = t.Ask(Question{Row: row.Number, Column: t.Head(column), About: "behind\n" + note, Choices: choices,
-				Text: fmt.Sprintf("%s的“%s”，姓名后面写着“%s”。这样写的各行怎么办？%s", row.At(), Shorten(cell.Text), Shorten(note), t.spec.Caution)})
+		q := Question{Row: row.Number, Column: t.Head(column), About: "behind\n" + note, Choices: choices,
+			Text: fmt.Sprintf("%s的“%s”，姓名后面写着“%s”。这样写的各行怎么办？%s", row.At(), Shorten(cell.Text), Shorten(note), t.spec.Caution)}
+		if !strings.ContainsAny(note, footnoteSigns) { // what a sign means stands elsewhere
+			q.Default = defaultFor(note)
 		}
+		v := t.decideValue(asked, note, q)
 		bare := strings.Replace(cell.Text, m[0], m[2], 1)
-		if answer == leaveOut && (column != t.spec.Subject || len(identity.Parts(bare)) > 1) {
-			answer = pointOut // the others of the row stay
+		if v.answer == leaveOut && (column != t.spec.Subject || len(identity.Parts(bare)) > 1) {
+			v.answer = pointOut // the others of the row stay
 		}
-		t.applyAnswer(row, answer, cellError{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
-		if answer != retain && answer != pointOut {
+		t.applyVerdict(row, v, cellError{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
+		if v.answer != retain && v.answer != pointOut {
 			cell.Text = strings.TrimSpace(bare)
 		}
 	}
@@ -97,7 +98,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
 		}
 	}
-	if !c.Several && (len(names) > 1 || more != nil && !alarmingText.MatchString(text) && t.AskSeveral(row, column, more)) {
+	if !c.Several && (len(names) > 1 || more != nil && !isAlarming(text) && t.AskSeveral(row, column, more)) {
 		row.rejectUnusable(column, "只能填一人"+onePerRow)
 	}
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Co, r) }) {
@@ -135,10 +136,10 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 	of := map[string][]*Row{}
 	for _, row := range rows {
 		names, more := identity.ReadNames(row.Cells[column].Text, 0)
-		if more != nil && !slices.ContainsFunc(more, alarmingText.MatchString) {
+		if more != nil && !slices.ContainsFunc(more, isAlarming) {
 			names = more
 		}
-		i := slices.IndexFunc(names, func(n string) bool { return n != "" && (alarmingText.MatchString(n) || !identity.MayBeName(n)) })
+		i := slices.IndexFunc(names, func(n string) bool { return n != "" && (isAlarming(n) || !identity.MayBeName(n)) })
 		if i < 0 {
 			continue
 		}
@@ -147,29 +148,29 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 		}
 		of[names[i]] = append(of[names[i]], row)
 	}
-	unusual := slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return alarmingText.MatchString(text) || identity.IsDescription(text) })
+	unusual := slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return isAlarming(text) || identity.IsDescription(text) })
 	together := eachValue
 	if len(unusual) > maxListed {
 		choices := []Choice{{Value: keep, Label: "都是姓名"}, {Value: eachValue, Label: "不都是，逐个回答"}}
 		together, _ = t.Ask(Question{Column: t.Head(column), About: "names\n" + strings.Join(unusual[:maxListed], "\n"), Choices: choices,
 			Text: fmt.Sprintf("“%s”里有 %d 种写法不是常见的姓名，如%s。它们都是姓名吗？", t.Head(column), len(unusual), Shorten(strings.Join(unusual[:maxListed], "、")))})
 	}
-	asked := 0
+	asked := map[string]bool{}
 	for _, text := range texts {
-		if together != eachValue && !alarmingText.MatchString(text) && !identity.IsDescription(text) {
+		if together != eachValue && !isAlarming(text) && !identity.IsDescription(text) {
 			continue
 		}
-		answer := pointOut
-		asked++
-		if asked <= maxAsked {
-			answer, _ = t.Ask(Question{Row: of[text][0].Number, Column: t.Head(column), About: "name\n" + text,
-				Text: fmt.Sprintf("%s的“%s”写着“%s”，不像是姓名。这样写的各行怎么办？%s", of[text][0].At(), t.Head(column), Shorten(text), t.spec.Caution),
-				Choices: slices.DeleteFunc(t.rowChoices("是姓名，照样列入"), func(c Choice) bool {
-					return c.Value == leaveOut && column != t.spec.Subject || strings.HasPrefix(c.Value, asOutcome)
-				})})
+		q := Question{Row: of[text][0].Number, Column: t.Head(column), About: "name\n" + text,
+			Text: fmt.Sprintf("%s的“%s”写着“%s”，不像是姓名。这样写的各行怎么办？%s", of[text][0].At(), t.Head(column), Shorten(text), t.spec.Caution),
+			Choices: slices.DeleteFunc(t.rowChoices("是姓名，照样列入"), func(c Choice) bool {
+				return c.Value == leaveOut && column != t.spec.Subject || strings.HasPrefix(c.Value, asOutcome)
+			})}
+		if len([]rune(text)) <= 3 && !identity.IsDescription(text) { // a rare surname
+			q.Default = defaultFor(text)
 		}
+		v := t.decideValue(asked, text, q)
 		for _, row := range of[text] {
-			t.applyAnswer(row, answer, cellError{column: column, value: row.Cells[column].Text, why: "写着“" + Shorten(text) + "”，不是姓名", unusable: true})
+			t.applyVerdict(row, v, cellError{column: column, value: row.Cells[column].Text, why: "写着“" + Shorten(text) + "”，不像是姓名", unusable: true})
 		}
 	}
 }
@@ -197,6 +198,8 @@ func (t *Table) checkIdentityNumbers() {
 		for _, row := range rows {
 			if answer == pointOut {
 				row.Reject(i, "校验不通过，有数字写错了，请对照证件逐位核对")
+			} else if answer == "" {
+				row.Doubt(i, "校验不通过")
 			}
 		}
 	}

@@ -2,12 +2,16 @@ package table
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"maps"
 	"slices"
+	"strings"
+	"time"
 )
 
-// Question asks the user to resolve an ambiguity in the file. Whatever depends on it is not read until it is answered.
+// Question asks the user to resolve an ambiguity in the file. Without a Default, nothing is imported until it is answered.
 type Question struct {
 	ID      string   `json:"id" doc:"the same for the same question in the next reading; the answer is sent back under it"`
 	Row     int      `json:"row,omitempty" doc:"as the spreadsheet numbers it; 0: it concerns the whole file"`
@@ -19,8 +23,11 @@ type Question struct {
 	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
 	// it and from Column. Empty: Text is used.
 	About string `json:"-"`
-	// Keep marks a question about the headings, whose answer also holds for the next file with the same headings.
-	Keep bool `json:"-"`
+	// Default is the answer that holds until the user gives another. Such a question is never open, and is listed as an assumption.
+	Default string `json:"-"`
+
+	remember bool     // the answer also holds for the next file with the same headings
+	accepted []Choice // answers that are not offered, and that clients of earlier releases may send
 }
 
 // Choice is one answer that a question allows.
@@ -31,41 +38,85 @@ type Choice struct {
 
 // Interview holds the answers that came with a file and the questions that reading it raised.
 type Interview struct {
-	Answers   map[string]string // by the ID of the question
-	Questions []Question        // in the order in which they came up, those that are answered too
+	Answers   map[string]string // by the ID of the question, or of what the user has changed in the Grid
+	Questions []Question        // those without a Default, in the order in which they came up, the answered ones too
+	Assumed   []Question        // those with a Default
 
-	asked map[string]bool
+	asked      map[string]bool
+	remembered map[string]string
 }
 
-// Ask adds q to i.Questions, once, and returns the answer that i.Answers holds for it. It returns "", false if that is none of q's choices.
+// digest returns a short ID for the given texts.
+func digest(texts ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(texts, "\n")))
+	return hex.EncodeToString(sum[:12])
+}
+
+func (q Question) id() string { return digest(q.Column, cmp.Or(q.About, q.Text)) }
+
+// verdict is the answer that holds for a question. The zero value means that there is no question.
+type verdict struct {
+	answer   string // "" while the question is open
+	question string // its ID
+	assumed  bool   // the question has a Default
+	given    bool   // the answer is the user's
+}
+
+// Ask adds q to i.Questions or i.Assumed, once. It returns the answer in i.Answers if that is one of q's choices, and else q.Default.
+// answered is false while the question is open.
 func (i *Interview) Ask(q Question) (answer string, answered bool) {
-	sum := sha256.Sum256([]byte(q.Column + "\n" + cmp.Or(q.About, q.Text)))
-	q.ID = hex.EncodeToString(sum[:12])
-	answer = i.Answers[q.ID]
-	answered = slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.Value == answer && answer != "" })
-	if !answered {
-		answer = ""
+	answer = i.decide(q).answer
+	return answer, answer != ""
+}
+
+// decide is Ask, and also says where the answer comes from.
+func (i *Interview) decide(q Question) verdict {
+	q.ID = q.id()
+	given := i.recall(q)
+	q.Answer = cmp.Or(given.Value, q.Default)
+	v := verdict{answer: q.Answer, question: q.ID, assumed: q.Default != "", given: given.Value != ""}
+	if i.asked[q.ID] {
+		return v
 	}
-	q.Answer = answer
-	if !i.asked[q.ID] {
-		if i.asked == nil {
-			i.asked = map[string]bool{}
-		}
-		i.asked[q.ID] = true
+	if i.asked == nil {
+		i.asked = map[string]bool{}
+	}
+	i.asked[q.ID] = true
+	if v.given && !slices.Contains(q.Choices, given) {
+		q.Choices = append(slices.Clone(q.Choices), given)
+	}
+	if v.assumed {
+		i.Assumed = append(i.Assumed, q)
+	} else {
 		i.Questions = append(i.Questions, q)
 	}
-	return answer, answered
+	return v
 }
 
-// ReusableAnswers returns the answers that also hold for the next file with the same headings, by question ID.
-func ReusableAnswers(questions []Question) map[string]string {
-	kept := map[string]string{}
-	for _, q := range questions {
-		if q.Keep && q.Answer != "" {
-			kept[q.ID] = q.Answer
-		}
+// recall returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier releases and stored
+// answers reply to questions that are not shown, and these answers have their effect.
+func (i *Interview) recall(q Question) Choice {
+	if len(i.Answers) == 0 {
+		return Choice{}
 	}
-	return kept
+	id := q.id()
+	for _, c := range slices.Concat(q.Choices, q.accepted) {
+		if c.Value != i.Answers[id] {
+			continue
+		}
+		if q.remember {
+			i.remember(id, c.Value)
+		}
+		return c
+	}
+	return Choice{}
+}
+
+func (i *Interview) remember(id, answer string) {
+	if i.remembered == nil {
+		i.remembered = map[string]string{}
+	}
+	i.remembered[id] = answer
 }
 
 // CountUnanswered returns how many questions are unanswered.
@@ -77,4 +128,22 @@ func CountUnanswered(questions []Question) int {
 		}
 	}
 	return n
+}
+
+// Memory stores what each unit has said about the columns of its spreadsheets: see Summary.Remembered.
+type Memory interface {
+	// TableAnswers returns a unit's stored answers by ID.
+	TableAnswers(ctx context.Context, unit string) (map[string]string, error)
+	// SaveTableAnswers adds answers to those stored.
+	SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
+}
+
+// WithRemembered returns a unit's stored answers, overridden by those given with this upload.
+func WithRemembered(ctx context.Context, m Memory, unit string, given map[string]string) (map[string]string, error) {
+	answers, err := m.TableAnswers(ctx, unit)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(answers, given)
+	return answers, nil
 }

@@ -11,6 +11,7 @@ import (
 type record struct {
 	*line
 	section *section // nil: there is none above it
+	removed bool     // the user has taken it out
 }
 
 // section is a row within the table that heads the rows below it: 第一居民小组.
@@ -49,6 +50,7 @@ func bareTitle(title string) string {
 // findRecords sorts b.lines into b.records (the data), b.sections, b.totals, b.footnotes and b.skipped. It may ask about section titles.
 func (f *finder) findRecords(b *block) {
 	var current *section
+	b.counted = map[int]*contents{}
 	begin := func(title string, row int) {
 		current = &section{title: title, row: row, values: map[int]string{}}
 		b.sections = append(b.sections, current)
@@ -69,14 +71,14 @@ func (f *finder) findRecords(b *block) {
 		if why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1]) && !slices.Contains(b.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
 			title = l.cells[0].Text // of the next table
 		}
-		if why != "" && (alarmingText.MatchString(lineText(*l)) || footnote.MatchString(lineText(*l))) {
+		if why != "" && (isAlarming(lineText(*l)) || footnote.MatchString(lineText(*l))) {
 			b.footnotes = append(b.footnotes, lineText(*l))
 		}
 		switch {
 		case title != "":
 			begin(title, l.number)
 		case why == "":
-			b.records = append(b.records, record{l, current})
+			b.records = append(b.records, record{l, current, f.answerOn(b, l, "") == NotImported})
 		case why != skipSilently:
 			b.skipped = append(b.skipped, Note{Row: l.number, Text: why})
 		}

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,7 +21,7 @@ const (
 	notValue  = "not:"
 )
 
-// maxAsked is how many different values of one column are asked about one by one. The rows of further ones are rejected.
+// maxAsked is how many different values of one column are asked about one by one. One more question covers the others.
 const maxAsked = 50
 
 const maxListed = 5
@@ -53,87 +54,112 @@ func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	}
 }
 
+// applyVerdict applies the answer of v to row as applyAnswer does, and marks the row as doubtful unless the user has given it.
+func (t *Table) applyVerdict(row *Row, v verdict, f cellError) {
+	if row.left == "" {
+		row.attach(v, f)
+	}
+	t.applyAnswer(row, v.answer, f)
+}
+
+// decideValue asks q about one of the many values of a column, which asked collects. Beyond maxAsked it asks about the rest together,
+// whose rows are rejected unless q has a Default or the user says otherwise.
+func (t *Table) decideValue(asked map[string]bool, value string, q Question) verdict {
+	if asked[value] || len(asked) < maxAsked {
+		asked[value] = true
+		return t.decide(q)
+	}
+	return t.decide(Question{Column: q.Column, About: "rest\n" + q.Default, Default: cmp.Or(q.Default, pointOut), Choices: t.rowChoices("照样列入"),
+		Text: fmt.Sprintf("“%s”里还有别的写法，没有逐一列出。其余这样的各行怎么办？", q.Column)})
+}
+
 // remark is a text about rows that stands outside the columns of the Spec, with the user's answer for each of its values.
 type remark struct {
 	title    string
 	text     func(*block, record) string
-	verdicts map[string]string
+	verb     string // between the title and the text, in a reason
+	verdicts map[string]verdict
+}
+
+func newRemark(title string, text func(*block, record) string) remark {
+	return remark{title: title, text: text, verb: "写着", verdicts: map[string]verdict{}}
+}
+
+// addRemark adds m to the remarks of the blocks, unless nothing follows from it.
+func addRemark(blocks []*block, m remark) {
+	for _, b := range blocks {
+		if len(m.verdicts) > 0 {
+			b.remarks = append(b.remarks, m)
+		}
+	}
 }
 
 // apply reads the remark's text from record r, and applies the user's answer for that text to row, which was made from r.
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
-	if len(m.verdicts) == 0 {
+	text, why := m.text(b, r), "是空的"
+	v, decided := m.verdicts[text]
+	if !decided {
 		return
 	}
-	text, why := m.text(b, r), "是空的"
 	if text != "" {
-		why = "写着“" + excerpt(text) + "”"
+		why = m.verb + "“" + excerpt(text) + "”"
 	}
-	t.applyAnswer(row, m.verdicts[text], cellError{column: -1, head: m.title, value: excerpt(text), why: why})
+	t.applyVerdict(row, v, cellError{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
 // askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers in m.verdicts.
-// Values beyond maxAsked are not asked about, and their rows will be rejected.
-func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool) {
-	asked := 0
+// assumed is the Default of these questions.
+func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool, assumed string) {
+	asked := map[string]bool{}
 	for _, v := range c.values {
 		if _, done := m.verdicts[v]; done || !wanted(v) {
 			continue
 		}
-		asked++
-		if asked > maxAsked {
-			m.verdicts[v] = pointOut
-			continue
-		}
-		m.verdicts[v], _ = f.Ask(Question{
-			Column: c.title, About: "remark\n" + v, Choices: f.rowChoices("照样列入"),
+		m.verdicts[v] = f.decideValue(asked, v, Question{
+			Column: c.title, About: "remark\n" + v, Choices: f.rowChoices("照样列入"), Default: assumed,
 			Text: fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s", c.count[v], c.title, excerpt(v), f.spec.Caution),
 		})
 	}
 }
 
-// askAllValues asks in one question whether the undecided values of an unused column affect which rows are imported, and stores the
-// result in m.verdicts. If the user answers that the column is one of the Spec's absent ones, it returns that one, and otherwise -1.
-func (f *finder) askAllValues(m *remark, c *contents, absent []int) int {
-	varied := len(c.values) > 1 || c.blank > 0
+// askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the result in
+// m.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If that says that the column is
+// one of the Spec's, it returns that one, and otherwise -1.
+func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := m.verdicts[v]
 		return done || affirmingText.MatchString(v) || !flagHeading.MatchString(strings.TrimPrefix(c.key, "备注")) && IsPlaceholder(v)
 	})
-	if len(values) == 0 || !varied && !alarmingText.MatchString(c.key) {
+	if len(values) == 0 {
 		return -1
 	}
-	var quotes []string
-	for _, v := range values[:min(len(values), maxListed)] {
-		quotes = append(quotes, fmt.Sprintf("“%s”（%d 行）", excerpt(v), c.count[v]))
-	}
-	if len(values) > maxListed {
-		quotes[maxListed-1] += fmt.Sprintf("等 %d 种", len(values))
-	}
 	q := Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n"), Choices: c.choices(values),
-		Text: fmt.Sprintf("“%s”这一列不导入，里面写着%s。这些字关系到列不列入吗？", c.title, strings.Join(quotes, "、"))}
-	for _, i := range absent {
-		q.Choices = append(q.Choices, Choice{Value: byHeading + f.Head(i), Label: "它是“" + f.Head(i) + "”，要导入"})
-	}
+		Text: fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(values)), accepted: f.headingChoices()}
 	if c.kind == Document {
 		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？", c.title, excerpt(values[0]))
 		q.Choices = []Choice{{Value: keep, Label: "不用列入"}, {Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"}}
 	}
-	switch answer, _ := f.Ask(q); {
-	case strings.HasPrefix(answer, byHeading):
-		return absent[slices.IndexFunc(absent, func(i int) bool { return answer == byHeading+f.Head(i) })]
-	case answer == eachValue:
-		f.askEachValue(m, c, func(v string) bool { return slices.Contains(values, v) })
-	case strings.HasPrefix(answer, notValue):
-		m.verdicts[c.valueOf(answer)] = leaveOut
-	case strings.HasPrefix(answer, onlyValue):
-		for _, v := range append(values, "") {
-			m.verdicts[v] = leaveOut
-		}
-		delete(m.verdicts, c.valueOf(answer))
-	default:
-		for _, v := range values {
-			m.verdicts[v] = answer
+	v := verdict{answer: f.recall(q).Value, given: true}
+	if open {
+		v = f.decide(q)
+	} else if v.answer == "" {
+		return -1
+	}
+	rest := v
+	switch {
+	case strings.HasPrefix(v.answer, byHeading):
+		return f.columnByHead(strings.TrimPrefix(v.answer, byHeading))
+	case v.answer == eachValue:
+		f.askEachValue(m, c, func(v string) bool { return slices.Contains(values, v) }, "")
+	case strings.HasPrefix(v.answer, notValue):
+		m.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: leaveOut}, keep
+	case strings.HasPrefix(v.answer, onlyValue):
+		m.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: keep}, leaveOut
+		values = append(values, "")
+	}
+	for _, value := range values {
+		if _, done := m.verdicts[value]; !done {
+			m.verdicts[value] = rest
 		}
 	}
 	return -1
@@ -181,9 +207,9 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 			f.askMention(text, row)
 		}
 	}
-	if !named && alarmingText.MatchString(text) {
+	if !named && isAlarming(text) && !isLegend(text) {
 		f.Ask(Question{About: "footnote\n" + text, Choices: []Choice{{Value: keep, Label: "不用改，照样导入"}},
-			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请改好文件后重新选择。", excerpt(text))})
+			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。", excerpt(text))})
 	}
 }
 
@@ -203,7 +229,7 @@ func (f *finder) askMention(text string, row *Row) {
 // readBlock later asks about each imported row whose Spec.Subject cell equals such a key.
 func (f *finder) noteMentions(s *sheet) {
 	for _, l := range s.rows {
-		if text := s.name + "：" + lineText(l); alarmingText.MatchString(text) {
+		if text := s.name + "：" + lineText(l); isAlarming(text) {
 			for _, c := range l.cells {
 				f.mentions[removeSpaces(c.Text)] = text
 			}
@@ -221,15 +247,19 @@ func (t *Table) askAnnotations() {
 			if note == "" || row.left != "" || c.Kind == Day && slices.ContainsFunc(t.spec.Columns, func(c Column) bool { return c.Kind == Word && c.Meaning(note) != "" }) {
 				continue // 未交付 for a day of handover is the importer's to read
 			}
-			answer := pointOut
-			if asked[note] || len(asked) < maxAsked {
-				asked[note] = true
-				answer, _ = t.Ask(Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"),
-					Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s", row.At(), c.Head, excerpt(note), t.spec.Caution)})
-			}
-			t.applyAnswer(row, answer, cellError{column: i, value: row.Cells[i].Text, why: "里写着“" + excerpt(note) + "”"})
+			q := Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"), Default: defaultFor(note),
+				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s", row.At(), c.Head, excerpt(note), t.spec.Caution)}
+			t.applyVerdict(row, t.decideValue(asked, note, q), cellError{column: i, value: row.Cells[i].Text, why: "里写着“" + excerpt(note) + "”"})
 		}
 	}
+}
+
+// defaultFor returns the Default of a question about the rows with a remark: none if its words speak of whether they count, else keep.
+func defaultFor(note string) string {
+	if isAlarming(note) || countingText.MatchString(note) || cancelledText.MatchString(note) {
+		return ""
+	}
+	return keep
 }
 
 // annotation returns the part of a cell's text that is a remark rather than a value, such as 已故 or （已取消）, or "".
@@ -238,7 +268,7 @@ func (c Column) annotation(text string) string {
 		return ""
 	}
 	for _, m := range bracketedRemark.FindAllStringSubmatch(text, -1) {
-		if alarmingText.MatchString(m[1]) || c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北") {
+		if isAlarming(m[1]) || c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北") {
 			return removeSpaces(m[1])
 		}
 	}
@@ -248,7 +278,7 @@ func (c Column) annotation(text string) string {
 		return cancelledText.FindString(text)
 	case (c.Kind == Label || c.Kind == Ignored) && len([]rune(text)) > short:
 		return ""
-	case alarmingText.MatchString(text), c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !IsDitto(text) && !identity.IsPlaceholderName(text):
+	case isAlarming(text), c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !IsDitto(text) && !identity.IsPlaceholderName(text):
 		return removeSpaces(strings.TrimFunc(text, func(r rune) bool { return !isHan(r) }))
 	}
 	return ""

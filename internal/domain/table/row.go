@@ -11,14 +11,20 @@ type Row struct {
 	Sheet  string // empty where only one was read
 	Number int    // as the spreadsheet numbers it; of a .csv the line of the file
 	Cells  []Cell
+	// Result says in a few words each what the importer makes of the row. Without it the Grid shows the values that were derived.
+	Result []string
 
+	block      *block // with line, where the row comes from; nil if it was typed or stored
+	line       *line
 	stored     string // see NewStoredRow
 	cellErrors []cellError
-	left       string // why it is left out
-	merged     bool   // the row was merged into another
+	doubts     []cellError
+	questions  []string // IDs of the assumptions that concern the row
+	left       string   // why it is left out
+	mergedInto *Row
 }
 
-// cellError is a reason for which a row is rejected.
+// cellError is a reason for which a row is rejected or doubtful.
 type cellError struct {
 	column     int    // the index in Spec.Columns; -1: another column of the file
 	head       string // the heading, if column is -1
@@ -70,6 +76,32 @@ func (r *Row) rejectUnusable(column int, why string) {
 	}
 }
 
+// Doubt marks a cell, or with column -1 the whole row, for the user to check. The row is still imported.
+func (r *Row) Doubt(column int, format string, args ...any) {
+	r.doubts = append(r.doubts, cellError{column: column, why: fmt.Sprintf(format, args...)})
+}
+
+// isDoubtful reports whether the row is imported and has a doubt.
+func (r *Row) isDoubtful() bool { return len(r.doubts) > 0 && len(r.cellErrors) == 0 && r.left == "" }
+
+// AskAbout is Ask for a question that concerns row. The row is doubtful until the user has answered, and with a Default the Grid
+// offers the choices in the row.
+func (t *Table) AskAbout(row *Row, q Question) (answer string, answered bool) {
+	v := t.decide(q)
+	row.attach(v, cellError{column: -1, why: q.Text})
+	return v.answer, v.answer != ""
+}
+
+// attach ties the row to the question of v, and adds the doubt unless the answer is the user's.
+func (r *Row) attach(v verdict, doubt cellError) {
+	if v.assumed {
+		r.questions = append(r.questions, v.question)
+	}
+	if v.question != "" && !v.given {
+		r.doubts = append(r.doubts, doubt)
+	}
+}
+
 // Require returns the text of a cell, and rejects the row if it is empty.
 func (r *Row) Require(column int) string {
 	if r.Cells[column].Text == "" {
@@ -94,7 +126,7 @@ func (r *Row) LeaveOut(format string, args ...any) {
 }
 
 // Good reports whether the row is to be imported: it is not rejected, left out or merged into another row.
-func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && !r.merged }
+func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && r.mergedInto == nil }
 
 // Continues reports whether a row has no value of its own in any Shared column, and so continues the one above; false if none is Shared.
 func (t *Table) Continues(row *Row) bool {
@@ -125,7 +157,7 @@ func (t *Table) Compact() {
 			}
 		}
 	}
-	t.Rows = slices.DeleteFunc(t.Rows, func(r *Row) bool { return r.left != "" || r.merged })
+	t.Rows = slices.DeleteFunc(t.Rows, func(r *Row) bool { return r.left != "" || r.mergedInto != nil })
 }
 
 // Merge marks row as merged into the earlier row into. It appends row's cells in the columns appended to those of into, and fills into's
@@ -151,7 +183,7 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 			into.cellErrors = append(into.cellErrors, f)
 		}
 	}
-	row.merged, row.cellErrors = true, nil
+	row.mergedInto, row.cellErrors = into, nil
 }
 
 const entrySeparator = "；"
@@ -162,24 +194,30 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 	all := make([]*Row, 0, len(t.all))
 	for _, row := range t.all {
 		all = append(all, row)
-		if row.left != "" || row.merged {
+		if row.left != "" || row.mergedInto != nil {
 			continue
 		}
-		second := &Row{Sheet: row.Sheet, Number: row.Number, Cells: slices.Clone(row.Cells), cellErrors: slices.Clone(row.cellErrors)}
+		second := &Row{Sheet: row.Sheet, Number: row.Number, Cells: slices.Clone(row.Cells), block: row.block, line: row.line,
+			cellErrors: slices.Clone(row.cellErrors)}
 		if derive(row, second) {
 			all = append(all, second)
 		}
 	}
-	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.merged })
+	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.mergedInto != nil })
 }
 
 // joinReasons returns all reasons why a row is rejected as one text, each with its column's heading.
 func (t *Table) joinReasons(row *Row) string {
 	texts := make([]string, len(row.cellErrors))
 	for i, f := range row.cellErrors {
-		texts[i] = t.headOf(f) + "：" + f.why
+		texts[i] = t.explain(f)
 	}
 	return strings.Join(texts, "；")
+}
+
+// explain returns an error or a doubt after the heading of its column.
+func (t *Table) explain(f cellError) string {
+	return strings.TrimPrefix(t.headOf(f)+"："+f.why, "：")
 }
 
 // headOf returns the heading of the column that an error concerns.

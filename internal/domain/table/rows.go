@@ -31,7 +31,7 @@ func (f *finder) readBlock(b *block) {
 	erase := f.askEraseStruck(b)
 	first, hidden, empty := len(f.all), 0, 0
 	for n, r := range b.records {
-		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false)}
+		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false), block: b, line: r.line}
 		if !slices.ContainsFunc(row.Cells, hasOwnValue) {
 			empty++
 			continue
@@ -40,6 +40,12 @@ func (f *finder) readBlock(b *block) {
 			hidden++
 		}
 		f.all = append(f.all, row)
+		if r.removed {
+			row.LeaveOut("在预览里去掉了")
+			continue
+		}
+		further := f.furtherRows(row)
+		f.all = append(f.all, further...)
 		if erase && b.hasStruckText(r) {
 			f.eraseStruckText(row, f.recordCells(b, r, true), n+1 < len(b.records) && f.Continues(&Row{Cells: f.recordCells(b, b.records[n+1], false)}))
 		}
@@ -47,8 +53,10 @@ func (f *finder) readBlock(b *block) {
 		if text := f.mentions[removeSpaces(row.Cells[f.spec.Subject].Text)]; text != "" {
 			f.askMention(text, row)
 		}
-		for _, m := range b.remarks {
-			m.apply(f.Table, b, r, row)
+		for _, row := range append(further, row) {
+			for _, m := range b.remarks {
+				m.apply(f.Table, b, r, row)
+			}
 		}
 	}
 	for _, text := range b.footnotes {
@@ -63,6 +71,27 @@ func (f *finder) readBlock(b *block) {
 	if hidden > 0 {
 		f.Note(b.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
 	}
+}
+
+// furtherRows returns a row for each further person who stands beside the one of row. It has their own name and number, and of the
+// other values those that say where they live and what they are listed as.
+func (f *finder) furtherRows(row *Row) (rows []*Row) {
+	for _, own := range row.block.further {
+		name := cellAt(row.line.cells, own[f.spec.Subject][0])
+		if !hasOwnValue(name) || name.Struck || IsPlaceholder(name.Text) {
+			continue
+		}
+		next := &Row{Sheet: row.Sheet, Number: row.Number, Cells: make([]Cell, len(row.Cells)), block: row.block, line: row.line}
+		for i, c := range f.spec.Columns {
+			if own[i] != nil {
+				next.Cells[i] = cellAt(row.line.cells, own[i][0])
+			} else if c.Kind == Text || isRequiredWordColumn(c) {
+				next.Cells[i] = row.Cells[i]
+			}
+		}
+		rows = append(rows, next)
+	}
+	return rows
 }
 
 // hasOwnValue reports whether a cell is filled, and not merely by a merged range or a section title.
@@ -119,6 +148,9 @@ func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 		}
 		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWordColumn) {
 			cells[i].Text = b.tickedWords(r)
+		}
+		if b.columns[i] == nil && r.id != "" {
+			cells[i].Text = cmp.Or(trimValue(f.answerOn(b, r.line, ":"+addedColumn+f.Head(i))), cells[i].Text)
 		}
 		if implied := b.impliedValue(r, i); cells[i] == (Cell{}) && implied != "" {
 			cells[i] = Cell{Text: implied, Joined: true}
@@ -177,7 +209,7 @@ func (b *block) hasStruckText(r record) bool {
 func (f *finder) askEraseStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
-		if b.hasStruckText(r) {
+		if b.hasStruckText(r) && !r.removed {
 			first, count = cmp.Or(first, r.number), count+1
 		}
 	}

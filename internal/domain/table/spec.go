@@ -1,6 +1,7 @@
 package table
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,9 +19,16 @@ type Spec struct {
 	Limits  Limits
 	// Partial: the good rows can be stored without the rejected ones, so the file of corrections holds only these.
 	Partial bool
-	// Custom: the columns are a district's own, so their other usual headings are unknown. A row without any known heading may be the
-	// headings, and each unused column is offered for the absent ones of its kind.
+	// Custom: the columns are a district's own, so their other usual headings are unknown, and any sheet may have the table.
 	Custom bool
+	// Everyone: each person whom the file names belongs in the table, also one who stands beside another in a row.
+	Everyone bool
+	// Standing are the words by which an unused column says that a row's person is the one who counts: 业主 among 租户 and 子女.
+	Standing []string
+	// Community is the name of the community whose table this is. Rows of another one are asked about. Empty: it may have any.
+	Community string
+	// ResultHead is the heading above Row.Result in the Grid. It is optional.
+	ResultHead string
 	// Outcomes are further answers to a question about a remark.
 	Outcomes []Outcome
 	// Caution is added to a question whether rows are to be left out.
@@ -54,8 +62,10 @@ const (
 
 // Column describes one column.
 type Column struct {
-	Head  string   // heading, as the template has it
-	Also  []string // other usual headings
+	Head string   // heading, as the template has it
+	Also []string // other usual headings
+	// Like matches further headings, folded. It counts only where no heading of Head and Also is there, and no second one matches.
+	Like  *regexp.Regexp
 	Units []string // units that may follow a heading: 平方米
 	Kind  Kind
 	Max   int // characters; 0: defaultMax
@@ -73,8 +83,12 @@ type Column struct {
 	// Means returns the word for another spelling, or "". It gets the whole text, in upper case and without spaces. In a column of
 	// another kind, a text that has a meaning is replaced by it and not checked further.
 	Means func(text string) string
+	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is the folded
+	// heading above the text, or "" if the text is a title or the name of a sheet.
+	Guess func(head, text string) string
 
-	Default  string // where the column is absent, this may hold for all rows
+	Assume   string // where the column is absent, this holds for all rows, unless the file or the user says otherwise
+	Waiver   string // the label of the answer that imports the table without this required column; empty: there is none
 	PerSheet bool   // the name of a sheet or the title of a section may give the value: a sheet for each building
 	Sparse   bool   // people often write the value only in the first row of a run
 	Signed   bool   // the value may be a negative integer: a floor
@@ -150,4 +164,12 @@ func (c Column) Meaning(text string) string {
 		return c.Means(text)
 	}
 	return ""
+}
+
+// suggestedBy returns the meaning of a text, or else its Guess.
+func (c Column) suggestedBy(head, text string) string {
+	if word := c.Meaning(text); word != "" || c.Guess == nil {
+		return word
+	}
+	return c.Guess(head, text)
 }

@@ -17,12 +17,15 @@ type style struct {
 	struck bool   // the font is struck through
 	zeros  int    // with zeros before it, up to so many digits: 0101
 	unit   string // follows the number and multiplies it: 万元
+	tint   tint
 }
 
 func (b *workbook) readStyles(name string) error {
-	type format struct{ number, font int }
+	type format struct{ number, font, fill int }
 	var formats []format
-	var struck []bool // by font
+	var fonts []style
+	var fills []colour
+	patterned := false // the current fill is visible
 	own := map[int]style{}
 	err := b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
@@ -31,11 +34,19 @@ func (b *workbook) readStyles(name string) error {
 		case isWithin(open, "numFmts", "numFmt"):
 			own[intAttribute(start, "numFmtId")] = parseNumberFormat(attribute(start, "formatCode"))
 		case isWithin(open, "fonts", "font"):
-			struck = append(struck, false)
+			fonts = append(fonts, style{})
 		case isWithin(open, "fonts", "font", "strike"):
-			struck[len(struck)-1] = isSwitchedOn(start)
+			fonts[len(fonts)-1].struck = isSwitchedOn(start)
+		case isWithin(open, "fonts", "font", "color"):
+			fonts[len(fonts)-1].tint.font = b.elementColour(start)
+		case isWithin(open, "fills", "fill"):
+			fills = append(fills, noColour)
+		case isWithin(open, "fills", "fill", "patternFill"):
+			patterned = !slices.Contains([]string{"", "none"}, attribute(start, "patternType"))
+		case isWithin(open, "fills", "fill", "patternFill", "fgColor") && patterned:
+			fills[len(fills)-1] = b.elementColour(start)
 		case isWithin(open, "cellXfs", "xf"):
-			formats = append(formats, format{intAttribute(start, "numFmtId"), intAttribute(start, "fontId")})
+			formats = append(formats, format{intAttribute(start, "numFmtId"), intAttribute(start, "fontId"), intAttribute(start, "fillId")})
 			if len(formats) > maxStyles {
 				return errSize
 			}
@@ -47,7 +58,12 @@ func (b *workbook) readStyles(name string) error {
 		if !known {
 			s = builtInStyle(f.number)
 		}
-		s.struck = f.font >= 0 && f.font < len(struck) && struck[f.font]
+		if f.font >= 0 && f.font < len(fonts) {
+			s.struck, s.tint = fonts[f.font].struck, fonts[f.font].tint
+		}
+		if f.fill >= 0 && f.fill < len(fills) {
+			s.tint.fill = fills[f.fill]
+		}
 		b.styles = append(b.styles, s)
 	}
 	return err

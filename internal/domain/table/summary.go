@@ -15,7 +15,11 @@ const previewRows = 10
 // Summary is the part of a report that all imports share. Nothing has been stored.
 type Summary struct {
 	Questions []Question `json:"questions" doc:"what only a person can tell, answered or not; nothing is imported while one is open. At most 500"`
+	Assumed   []Question `json:"assumed" doc:"questions that have a default as their answer; another answer may be sent. At most 500"`
+	Grid      Grid       `json:"grid"`
 	Preview   Preview    `json:"preview"`
+	Doubts    []BadLine  `json:"doubts" doc:"what to check in rows that are imported, at most 500"`
+	DoubtRows int        `json:"doubt_rows"`
 	Bad       []BadLine  `json:"bad" doc:"what is wrong with rows, at most 500"`
 	BadRows   int        `json:"bad_rows" doc:"rows that cannot be used, also those that are not listed"`
 	Left      []Excluded `json:"left" doc:"rows that are left out and need no correction, at most 500"`
@@ -67,15 +71,18 @@ func (e Excluded) At() string { return rowPosition(e.Sheet, e.Row) }
 // Summary returns the import report: questions, rejected and omitted rows, notes and a preview. Call it after the importer's own checks.
 func (t *Table) Summary() Summary {
 	s := Summary{Questions: limitQuestions(t.Questions), Bad: []BadLine{}, Left: []Excluded{}, Unused: append([]string{}, t.Unused...),
-		Notes: append([]Note{}, t.Notes...), table: t}
+		Notes: append([]Note{}, t.Notes...), Doubts: []BadLine{}, Grid: t.grid(), table: t}
+	s.Assumed = append([]Question{}, t.Assumed[:min(len(t.Assumed), MaxReported)]...)
 	var shown []*Row
 	for _, row := range t.all {
+		if row.isDoubtful() {
+			s.DoubtRows++
+			s.Doubts = t.appendLines(s.Doubts, row, row.doubts)
+		}
 		switch {
 		case row.Rejected():
 			s.BadRows++
-			for _, f := range row.cellErrors[:min(len(row.cellErrors), MaxReported-len(s.Bad))] {
-				s.Bad = append(s.Bad, BadLine{Sheet: row.Sheet, Row: row.Number, Column: t.headOf(f), Value: Shorten(f.value), Why: f.why})
-			}
+			s.Bad = t.appendLines(s.Bad, row, row.cellErrors)
 		case row.left != "":
 			s.LeftRows++
 			if len(s.Left) < MaxReported {
@@ -89,11 +96,22 @@ func (t *Table) Summary() Summary {
 	return s
 }
 
-// limitQuestions returns at most MaxReported questions. It first drops answered ones without Keep, so that the user can always continue.
+// appendLines appends a row's errors or doubts to lines, up to MaxReported.
+func (t *Table) appendLines(lines []BadLine, row *Row, reasons []cellError) []BadLine {
+	for _, f := range reasons[:min(len(reasons), MaxReported-len(lines))] {
+		lines = append(lines, BadLine{Sheet: row.Sheet, Row: row.Number, Column: t.headOf(f), Value: Shorten(f.value), Why: f.why})
+	}
+	return lines
+}
+
+// Remembered returns the answers that also hold for the next file, to be saved in a Memory: what the columns mean.
+func (s Summary) Remembered() map[string]string { return s.table.remembered }
+
+// limitQuestions returns at most MaxReported questions. It first drops answered ones about rows, so that the user can always continue.
 func limitQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {
-		drop := excess > 0 && q.Answer != "" && !q.Keep
+		drop := excess > 0 && q.Answer != "" && !q.remember
 		if drop {
 			excess--
 		}

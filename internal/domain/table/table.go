@@ -1,7 +1,8 @@
 // Package table reads and writes spreadsheets. Every import goes through Read, and supplies only a Spec (its columns) and its own rules.
 //
 // Read decodes the file, finds the sheets and their headings, matches the columns, sets aside what is not data, and checks each cell by the
-// Kind of its column. It never guesses: what is unknown and could change the result becomes a Question, once for all rows alike.
+// Kind of its column. What the file leaves open is assumed or marked as doubtful, for the user to see and change in the Grid. Only what
+// could change who counts or how much becomes an open Question, once for all rows alike.
 //
 //	t, err := table.Read(fileName, content, spec, answers) // an error refuses the whole file
 //	for _, row := range t.Rows {
@@ -9,7 +10,7 @@
 //			row.Reject(title, "没有填写")
 //		}
 //	}
-//	summary := t.Summary() // questions, rejected rows, notes and a preview
+//	summary := t.Summary() // questions, rejected rows, notes and the Grid
 //
 // While a question is open the result is provisional and must not be stored: show the questions, and read again with the answers.
 //
@@ -35,6 +36,7 @@ type Table struct {
 	Interview
 
 	spec   Spec
+	blocks []*block // the tables of the file, for the Grid
 	all    []*Row   // Rows, and those that were left out or merged
 	totals [][]Cell // the rows that say 合计
 }
@@ -58,13 +60,15 @@ func (n Note) String() string {
 }
 
 // Read parses a spreadsheet by spec, and returns its checked rows with any questions and notes. An error refuses the whole file. name must
-// have a spreadsheet's extension, but the content decides the format. answers are those to an earlier Read's questions, by question ID.
+// have a spreadsheet's extension, but the content decides the format. answers are those to an earlier Read's questions and the changes
+// in its Grid, by ID.
 func Read(name string, content []byte, spec Spec, answers map[string]string) (*Table, error) {
 	sheets, notes, err := readSheets(name, content, spec)
 	if err != nil {
 		return nil, err
 	}
 	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Notes: notes, Interview: Interview{Answers: answers}}
+	t.correctCells(sheets)
 	if err := (&finder{Table: t, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets); err != nil {
 		return nil, err
 	}
@@ -87,7 +91,7 @@ func CheckTypedRow(spec Spec, texts []string) *Table {
 			t.checkName(row, i)
 		}
 	}
-	t.Questions = nil
+	t.Questions, t.Assumed = nil, nil
 	return t
 }
 

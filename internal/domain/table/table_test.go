@@ -97,7 +97,7 @@ func TestTextFiles(t *testing.T) {
 // TestAbsentColumn: what no column says is asked once for all rows, or which column it is.
 func TestAbsentColumn(t *testing.T) {
 	t.Parallel()
-	content := []byte("楼栋,房号,建筑面积,业主姓名,房屋种类\n1,101,80,示例-甲,住宅\n1,102,90,示例-乙,车位\n")
+	content := []byte("楼栋,房号,建筑面积,业主姓名,房屋种类\n1,101,80,示例-甲,其他\n1,102,90,示例-乙,车位\n")
 	first := read(t, "a.csv", content, nil)
 	require.Len(t, first.Questions, 1)
 	require.Empty(t, first.Rows)
@@ -116,7 +116,7 @@ func TestAbsentColumn(t *testing.T) {
 func TestRefusals(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ file, text, code, says string }{
-		"no headings":     {"a.csv", "a,b,c\n1,2,3\n", "roll.columns", "第 1 行是“a”“b”“c”"},
+		"no headings":     {"a.csv", "a,2,c\n1,2,3\n", "roll.columns", "第 1 行是“a”“2”“c”"},
 		"one is missing":  {"a.csv", "楼栋,用途,业主姓名\n1,住宅,甲\n", "roll.columns", "缺少必需的列：建筑面积（平方米）。第 1 行是表头：“楼栋”"},
 		"nothing in it":   {"a.csv", "\n", "roll.empty", "没有清册内容"},
 		"an open quote":   {"a.csv", clean + "\"1,103\n", "roll.unreadable", "第 4 行的引号"},

@@ -65,7 +65,7 @@ func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
 		}
 		help = append(help, []any{g.Head, required, g.Example, g.Note})
 	}
-	help = append(help, nil, []any{"列的次序可以变；多出来的列不导入，里面的字可能关系到结果的，系统会问。"})
+	help = append(help, nil, []any{"列的次序可以变；多出来的列不导入。导入前可以在预览里改每一列的含义。"})
 	return Form{Name: spec.Name, Columns: guides, MaxRows: spec.Limits.Rows, Width: 14, Help: help, HelpWidth: 20}.XLSX()
 }
 

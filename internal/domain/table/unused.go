@@ -1,105 +1,21 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"gongzhi/internal/identity"
 )
 
-// excerpt is Shorten for a text that a question quotes. It masks identity numbers.
-func excerpt(text string) string {
-	return Shorten(longNumber.ReplaceAllStringFunc(strings.Join(strings.Fields(text), " "), func(n string) string { return n[:6] + "********" + n[len(n)-4:] }))
-}
+// The answers to a question about an unused column, besides byHeading and pointOut.
+const (
+	notRead = "no"
+	ownRows = "rows"
+)
 
-// contents describes what an unused column holds, on all sheets with the same headings.
-type contents struct {
-	key, title string
-	values     []string // distinct, in the order of the file
-	count      map[string]int
-	blank      int
-	runs       int // the number of runs of consecutive rows with the same value
-	last       string
-	kind       Kind // Document, Day, Amount or Text
-}
-
-// add counts one cell's text in the column's blanks, distinct values and runs.
-func (c *contents) add(text string) {
-	if text == "" {
-		c.blank++
-		return
-	}
-	if text != c.last {
-		c.runs, c.last = c.runs+1, text
-	}
-	c.count[text]++
-	if c.count[text] == 1 {
-		c.values = append(c.values, text)
-	}
-}
-
-// isMostly reports whether the function is returns true for more than half of the first 50 distinct values.
-func (c *contents) isMostly(is func(string) bool) bool {
-	looked, yes := c.values[:min(len(c.values), 50)], 0
-	for _, v := range looked {
-		if is(v) {
-			yes++
-		}
-	}
-	return 2*yes > len(looked)
-}
-
-// classify sets c.kind to Document, Day or Amount if most values look like identity numbers, dates or numbers.
-func (c *contents) classify() {
-	switch {
-	case c.isMostly(func(v string) bool { return identity.HasNumber(v) || maskedNumber.MatchString(v) }):
-		c.kind = Document
-	case c.isMostly(func(v string) bool {
-		_, _, why := Cell{Text: v}.Span()
-		return why == "" && !(isDigits(v) && len(v) < 6)
-	}):
-		c.kind = Day
-	case c.isMostly(plainNumber.MatchString) && !c.isMostly(twoYears.MatchString) && !flagHeading.MatchString(c.key):
-		c.kind = Amount
-	}
-}
-
-// suitsKind reports whether the values could belong to a column of the given kind.
-func (c *contents) suitsKind(kind Kind) bool {
-	switch kind {
-	case Amount, Money:
-		return c.kind == Amount
-	case Label, Prose, Name:
-		return c.kind == Text
-	}
-	return kind == c.kind
-}
-
-// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if the cell is Across or Struck.
-func columnText(at int) func(*block, record) string {
-	return func(_ *block, r record) string {
-		if c := cellAt(r.cells, at); !c.Across && !c.Struck {
-			return removeSpaces(c.Text)
-		}
-		return ""
-	}
-}
-
-// collectContents counts and classifies the values that the function text returns for the records. key is the folded form of title.
-func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
-	c := &contents{key: key, title: title, count: map[string]int{}}
-	for _, b := range blocks {
-		for _, r := range b.records {
-			c.add(text(b, r))
-		}
-	}
-	c.classify()
-	return c
-}
-
-// askUnused asks about the unused columns, the titles of sections and the names of sheets, where they could change the result.
+// askUnused looks at the columns that no column of the Spec has. It asks only where one could change who counts or how much.
 func (f *finder) askUnused(all []*block) {
 	var order []string
 	alike := map[string][]*block{}
@@ -114,209 +30,250 @@ func (f *finder) askUnused(all []*block) {
 		if f.blocked { // an unused column may yet be chosen for a missing one
 			return
 		}
-		for _, at := range slices.Clone(alike[key][0].unused) {
-			// Numbers wait for the answer about the people beside them.
-			if slices.Contains(alike[key][0].unused, at) && (!f.blocked || collectContents(alike[key], "", "", columnText(at)).kind != Document) {
-				f.askColumn(alike[key], at)
+		blocks := alike[key]
+		for _, at := range slices.Clone(blocks[0].unused) {
+			if slices.Contains(blocks[0].unused, at) {
+				f.askColumn(blocks, all, at)
 			}
 		}
 	}
-	f.askTitles(all)
 }
 
-// askTitles asks what to do with the rows under each unknown or alarming section title, sheet name or sheet title; see askRemarks.
-func (f *finder) askTitles(all []*block) {
-	unknown := func(title string) bool {
-		title = bareTitle(title)
-		return alarmingText.MatchString(title) || !neutralTitle.MatchString(title) && !identity.LooksLikeEstate(title) && !f.isRequiredColumnWord(title)
-	}
-	f.askRemarks(all, "小标题", unknown, func(_ *block, r record) string {
-		if r.section == nil || len(r.section.values) > 0 {
-			return ""
-		}
-		return removeSpaces(r.section.title)
-	})
-	if !slices.ContainsFunc(all, func(b *block) bool { return b.sheet != all[0].sheet }) {
-		return
-	}
-	f.askRemarks(all, "工作表的名称", unknown, func(b *block, _ record) string {
-		if b.named {
-			return ""
-		}
-		return b.sheet
-	})
-	f.askRemarks(all, "标题", alarmingText.MatchString, func(b *block, _ record) string {
-		if len(b.above) == 0 || countFilled(b.above[0]) == 0 || unknown(b.sheet) {
-			return ""
-		}
-		return removeSpaces(b.ownCells(b.above[0], true)[0].Text)
-	})
-}
-
-// askRemarks calls the function text on each record to get a value, such as its section title. It asks what to do with the rows of each
-// value that satisfies wanted, and adds the answers to each block's remarks. title is what the questions call such a value.
-func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool, text func(*block, record) string) {
-	m := remark{title: title, text: text, verdicts: map[string]string{}}
-	f.askEachValue(&m, collectContents(all, title, title, text), wanted)
-	for _, b := range all {
-		b.remarks = append(b.remarks, m)
-	}
-}
-
-// askColumn asks whether an unused column is one of the Spec's, or else whether its values affect which rows are imported. It assigns
-// the column, or adds the answers to the remarks of the blocks, which have the same headings.
-func (f *finder) askColumn(blocks []*block, at int) {
-	b := blocks[0]
-	c := collectContents(blocks, b.columnKey(at), b.title(at), columnText(at))
+// askColumn assigns the unused column at of blocks, which have the same headings, to a column of the Spec, or else adds it to their
+// remarks. all are the blocks of the file.
+func (f *finder) askColumn(blocks, all []*block, at int) {
+	b, c := blocks[0], columnContents(blocks, at)
 	if len(c.values) == 0 {
 		return
 	}
-	h := b.head(at)
-	dismissed := h != nil && harmlessHeading.MatchString(foldHeading(h[len(h)-1])) && c.kind != Document
-	m := remark{title: c.title, text: columnText(at), verdicts: map[string]string{}}
-	if candidates := f.candidateColumns(b, at, c, dismissed || alarmingText.MatchString(c.key) && c.kind != Text); len(candidates) > 0 {
-		answer, people := f.askCandidates(b, c, candidates), f.spec.Columns[candidates[0]].Kind == Name
-		if i := slices.IndexFunc(candidates, func(i int) bool { return answer == byHeading+f.Head(i) }); i >= 0 {
-			f.takeColumn(blocks, candidates[i], at)
-			return
-		}
-		if answer == "" {
-			return
-		}
+	m := newRemark(c.title, columnText(at))
+	switch answer := f.askMeaning(blocks, at, c); {
+	case strings.HasPrefix(answer, byHeading):
+		f.takeColumn(blocks, f.columnByHead(strings.TrimPrefix(answer, byHeading)), at)
+		return
+	case answer == ownRows:
+		f.takeFurtherPeople(blocks, at)
+		return
+	case answer == pointOut:
 		for _, v := range c.values {
-			if answer == pointOut {
-				m.verdicts[v] = pointOut
-			}
-		}
-		dismissed = dismissed || people || c.kind != Text || !flagHeading.MatchString(c.key) && len(c.values) > maxListed
-		if people {
-			b.declined = at + 1
+			m.verdicts[v] = verdict{answer: pointOut}
 		}
 	}
-	f.askEachValue(&m, c, alarmingText.MatchString)
-	if !dismissed && (c.kind == Text || c.kind == Document && at != b.declined) || alarmingText.MatchString(c.key) {
-		if column := f.askAllValues(&m, c, f.absentTextColumns(b)); column >= 0 {
-			f.takeColumn(blocks, column, at)
-		}
+	f.askEachValue(&m, c, isAlarming, "")
+	if column := f.askAllValues(&m, c, f.mayDecideRows(blocks, all, at, c)); column >= 0 && !b.chosen[at] {
+		f.takeColumn(blocks, column, at)
+		return
 	}
-	for _, b := range blocks {
-		b.remarks = append(b.remarks, m)
-	}
+	f.askEachValue(&m, c, c.exceptions(b.head(at).key()), keep)
+	addRemark(blocks, m)
 }
 
-// absentTextColumns returns the Spec's Label and Prose columns, other than Extra ones, that a block lacks.
-func (f *finder) absentTextColumns(b *block) (columns []int) {
-	for i, c := range f.spec.Columns {
-		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.hasColumn(i) {
-			columns = append(columns, i)
+// askMeaning returns what the unused column at, with contents c, is: byHeading and a heading of the Spec, ownRows, pointOut, or
+// anything else if it is not read. It asks if the column names further people, rivals an amount, or contradicts what is assumed.
+func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string) {
+	b := blocks[0]
+	if b.chosen[at] {
+		return notRead
+	}
+	q := Question{Column: c.title, About: "candidate\n" + b.headingsKey(), remember: true,
+		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"}, Choice{Value: notRead, Label: "不读这一列"})}
+	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
+	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(b, column, at) })
+	subject, rival, word := f.spec.Columns[f.spec.Subject], f.rivalledColumn(blocks, at, c), f.contradictedColumn(b, c)
+	switch {
+	case likely >= 0:
+		return cmp.Or(f.recall(q).Value, byHeading+f.Head(likely))
+	case rival >= 0:
+		other := b.title(b.columns[rival][0])
+		q.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
+		q.Choices = []Choice{{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"}, {Value: notRead, Label: "按“" + other + "”"}}
+	case word >= 0:
+		q.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
+		q.Choices = []Choice{{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"}, {Value: notRead, Label: "不是，不读这一列"}}
+	case subject.Several && f.namesOtherPeople(blocks, at, c):
+		q.Text = fmt.Sprintf("%s。这些人也是“%s”吗？", says, subject.Head)
+		q.Choices = []Choice{{Value: byHeading + subject.Head, Label: "也是，合在一起读"}, {Value: pointOut, Label: "换成了这些人，把这些行指出来"},
+			{Value: notRead, Label: "不是，不读这一列"}}
+	case f.spec.Everyone && f.namesOtherPeople(blocks, at, c):
+		q.Text = says + "。这些人也要列入吗？"
+		q.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
+	default:
+		return f.recall(q).Value
+	}
+	return f.askAboutColumns(q)
+}
+
+// headingChoices returns a choice for each column of the Spec.
+func (f *finder) headingChoices() (choices []Choice) {
+	for _, c := range f.spec.Columns {
+		choices = append(choices, Choice{Value: byHeading + c.Head, Label: "是“" + c.Head + "”"})
+	}
+	return choices
+}
+
+// isLikelyOptional reports whether the unused column at is an optional column that b lacks. Numbers behind other names are theirs.
+func (f *finder) isLikelyOptional(b *block, column Column, at int) bool {
+	if column.Required || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
+		return false
+	}
+	return b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at))
+}
+
+// followsNames reports whether the sheet's column at stands directly behind an unused column of names.
+func (b *block) followsNames(at int) bool {
+	return slices.Contains(b.unused, at-1) && b.contentsOf(at-1).isMostly(identity.LooksLikeName)
+}
+
+// rivalledColumn returns the required amount of the Spec for which the unused column at has other figures under a similar heading,
+// such as 实测建筑面积 beside 建筑面积, or -1.
+func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
+	b := blocks[0]
+	if c.kind != Amount || otherMeasure.MatchString(c.key) {
+		return -1
+	}
+	for i, column := range f.spec.Columns {
+		if !column.Required || column.Kind != Amount && column.Kind != Money || b.columns[i] == nil {
+			continue
+		}
+		name := []rune(column.withoutUnit(column.Head))
+		differs := func(r record) bool {
+			text := cellAt(r.cells, at).Text
+			return text != "" && text != cellAt(r.cells, b.columns[i][0]).Text
+		}
+		if strings.Contains(c.key, string(name[max(len(name)-2, 0):])) &&
+			slices.ContainsFunc(blocks, func(b *block) bool { return slices.ContainsFunc(b.records, differs) }) {
+			return i
 		}
 	}
-	return columns
+	return -1
+}
+
+// contradictedColumn returns an optional column that b lacks although c may hold it, or -1: a Word column of which c has another word
+// than Column.Assume, or a sum of money.
+func (f *finder) contradictedColumn(b *block, c *contents) int {
+	for i, column := range f.spec.Columns {
+		switch {
+		case column.Required || b.hasColumn(i) || remarkHeading.MatchString(c.key):
+		case column.Kind == Word && column.Assume != "" && c.contradicts(column):
+			return i
+		case column.Kind == Money && c.kind == Amount && !strings.HasSuffix(c.key, "号"):
+			return i
+		}
+	}
+	return -1
+}
+
+// contradicts reports whether c has a word of the column other than its Assume. Marks such as 是 and 1 stand in any column, and do not count.
+func (c *contents) contradicts(column Column) bool {
+	return c.kind == Text && slices.ContainsFunc(c.values[:min(len(c.values), maxWords)], func(v string) bool {
+		word := column.Meaning(v)
+		return word != "" && word != column.Assume && len([]rune(v)) > 1 && strings.ContainsFunc(v, isHan)
+	})
+}
+
+// namesOtherPeople reports whether c holds the names of people who have no row of their own. A few names that recur in many rows are
+// those of staff, such as 管家.
+func (f *finder) namesOtherPeople(blocks []*block, at int, c *contents) bool {
+	if f.numbersBeside(blocks, at) >= 0 && c.isMostly(identity.LooksLikeName) {
+		return true
+	}
+	if c.kind != Text || flagHeading.MatchString(c.key) || 3*len(c.values) <= 2*(c.rows-c.blank) || !c.isMostly(identity.IsCommonName) {
+		return false
+	}
+	subjects := collectContents(blocks, "", "", func(b *block, r record) string { return removeSpaces(f.recordCells(b, r, false)[f.spec.Subject].Text) })
+	return f.spec.Columns[f.spec.Subject].Several && slices.ContainsFunc(c.values, func(v string) bool { return subjects.count[v] == 0 }) ||
+		c.isMostly(func(v string) bool { return subjects.count[v] == 0 })
+}
+
+// numbersBeside returns the Spec's column of identity numbers if the unused column behind at holds such numbers, and else -1.
+func (f *finder) numbersBeside(blocks []*block, at int) int {
+	if b := blocks[0]; !slices.Contains(b.unused, at+1) || b.chosen[at+1] || columnContents(blocks, at+1).kind != Document {
+		return -1
+	}
+	return slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document })
 }
 
 // takeColumn assigns the sheet's unused column at to a column of the Spec, replacing its earlier source unless it is Several. For
 // Spec.Subject, it also assigns an unused column of identity numbers directly to the right.
 func (f *finder) takeColumn(blocks []*block, column, at int) {
-	b := blocks[0]
-	documents := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document && c.Several })
-	along := column == f.spec.Subject && documents >= 0 && slices.Contains(b.unused, at+1) &&
-		collectContents(blocks, "", "", columnText(at+1)).kind == Document
+	documents := f.numbersBeside(blocks, at)
 	for _, b := range blocks {
 		if !f.spec.Columns[column].Several {
 			b.unused, b.columns[column] = append(b.unused, b.columns[column]...), nil
 		}
 		b.assignColumn(column, b.columnKey(at))
-		if along {
+		if column == f.spec.Subject && documents >= 0 && f.spec.Columns[documents].Several {
 			b.assignColumn(documents, b.columnKey(at+1))
 		}
 	}
 }
 
-// candidateColumns returns the columns of the Spec that the unused column at, with contents c, may be. harmless means that its
-// heading is known to be irrelevant (such as 性别), so that fitting contents alone do not make a candidate.
-func (f *finder) candidateColumns(b *block, at int, c *contents, harmless bool) (columns []int) {
-	for i, column := range f.spec.Columns {
-		if column.Required && b.columns[i] != nil && c.kind == Amount && !harmless && column.Kind == Money && strings.Contains(c.key, column.Head) {
-			columns = append(columns, i) // 调整后金额
-			continue
-		}
-		if b.hasColumn(i) && (!column.Several || column.Kind == Phone) || column.Required && !b.hasColumn(i) || column.Fallback || column.Kind == Ignored {
-			continue
-		}
-		fits, alike := false, false
-		switch column.Kind {
-		case Document, Day:
-			fits = c.kind == column.Kind && !b.hasColumn(i)
-			alike = fits && !column.Extra && strings.HasPrefix(c.key, string([]rune(column.Head)[:1])) // 签约时间 for 签订日期
-		case Amount:
-			fits = c.kind == Amount && strings.Contains(c.key, "面积") && strings.Contains(column.Head, "面积")
-		case Word:
-			word := func(v string) bool {
-				return column.Meaning(v) != "" && len([]rune(v)) > 1 && strings.ContainsFunc(v, isHan)
-			}
-			fits = c.kind == Text && (c.isMostly(word) || !flagHeading.MatchString(c.key) && len(c.values) <= maxWords && slices.ContainsFunc(c.values, word))
-		case Name:
-			fits = c.kind == Text && column.Several && !flagHeading.MatchString(c.key) && c.isMostly(identity.LooksLikeName)
-		case Text:
-			if column.Sparse && column.Extra && !b.hasColumn(i) && f.mayBeEstate(b, at, c, harmless) {
-				columns = append(columns, i)
-				continue
-			}
-		}
-		if f.spec.Custom && !b.hasColumn(i) && !column.Extra && c.key != "序号" && !flagHeading.MatchString(c.key) && c.suitsKind(column.Kind) {
-			alike = true
-		}
-		if fits && !harmless || alike || !b.hasColumn(i) && column.Kind != Phone && column.resembles(c.key) {
-			columns = append(columns, i)
-		}
+// takeFurtherPeople makes a row of each name in the sheet's unused column at, with the identity number to its right.
+func (f *finder) takeFurtherPeople(blocks []*block, at int) {
+	own := map[int][]int{f.spec.Subject: {at}}
+	documents := f.numbersBeside(blocks, at)
+	if documents >= 0 {
+		own[documents] = []int{at + 1}
 	}
-	return columns
+	for _, b := range blocks {
+		b.further = append(b.further, own)
+		b.unused = slices.DeleteFunc(b.unused, func(other int) bool { return other == at || other == at+1 && documents >= 0 })
+	}
 }
 
-// mayBeEstate reports whether an unused column may name the housing estate (小区): its values look like estate names, or come in runs
-// and distinguish two records with the same address. With harmless (see candidateColumns), only a placeHeading may, and only by runs.
-func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool {
+// mayDecideRows reports whether the values c of the unused column at could decide which rows count, so that the user must be asked.
+func (f *finder) mayDecideRows(blocks, all []*block, at int, c *contents) bool {
+	b, varied := blocks[0], len(c.values) > 1 || c.blank > 0
+	if c.kind == Document { // of further people whose names were not found
+		return (f.spec.Everyone || f.spec.Columns[f.spec.Subject].Several) && !b.chosen[at] && !b.followsNames(at)
+	}
+	counts := func(v string) bool { return inForceText.MatchString(v) || slices.Contains(f.spec.Standing, v) }
+	codes := flagHeading.MatchString(c.key) && !remarkHeading.MatchString(c.key) && !strings.ContainsFunc(strings.Join(c.values, ""), isHan)
 	switch {
-	case c.blank > 0 || len(c.values) < 2 || flagHeading.MatchString(c.key) || harmless && !placeHeading.MatchString(c.key):
-		return false
-	case !harmless && c.isMostly(identity.LooksLikeEstate):
+	case isAlarming(c.key):
 		return true
-	case c.runs > len(c.values) || 2*c.runs > len(b.records):
+	case c.kind != Text:
 		return false
+	case slices.ContainsFunc(c.values, countingText.MatchString), setsSheetApart(blocks, all, at):
+		return true
 	}
-	seen := map[string]string{}
-	return slices.ContainsFunc(b.records, func(r record) bool {
-		var parts []string
-		for i, column := range f.spec.Columns {
-			if column.Kind == Text && b.columns[i] != nil {
-				parts = append(parts, cellAt(r.cells, b.columns[i][0]).Text)
-			}
-		}
-		place := strings.Join(parts, "\n")
-		other, again := seen[place]
-		seen[place] = cellAt(r.cells, at).Text
-		return again && other != seen[place] && len(parts) > 1
-	})
+	return varied && (codes || countingHeading.MatchString(c.key) || slices.ContainsFunc(c.values, counts))
 }
 
-func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
-
-// askCandidates asks which of the candidate columns of the Spec, if any, the unused column c is, and returns the answer.
-func (f *finder) askCandidates(b *block, c *contents, candidates []int) (answer string) {
-	q := Question{Column: c.title, About: "candidate\n" + b.headingsKey(),
-		Text: fmt.Sprintf("“%s”这一列写着“%s”等，是不是“%s”？", c.title, excerpt(c.values[0]), strings.ReplaceAll(f.joinHeadings(candidates), "、", "”或者“"))}
-	for _, i := range candidates {
-		label := "是“" + f.Head(i) + "”"
-		if b.hasColumn(i) && f.spec.Columns[i].Several {
-			label = "也" + label + "，合在一起读"
-		} else if b.hasColumn(i) {
-			label += "，不用“" + b.title(b.columns[i][0]) + "”那一列"
+// setsSheetApart reports whether all rows of one of blocks say the same in the unused column at, while another sheet says nothing there.
+func setsSheetApart(blocks, all []*block, at int) bool {
+	key, uniform, silent := blocks[0].columnKey(at), false, false
+	for _, b := range all {
+		i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key })
+		if i < 0 {
+			silent = silent || !slices.ContainsFunc(b.heads, func(h heading) bool { return h.key() == key })
+			continue
 		}
-		q.Choices = append(q.Choices, Choice{Value: byHeading + f.Head(i), Label: label})
+		c := b.contentsOf(b.unused[i])
+		silent = silent || len(c.values) == 0
+		uniform = uniform || len(c.values) == 1 && c.blank == 0 && slices.Contains(blocks, b)
 	}
-	if candidates[0] == f.spec.Subject {
-		q.Choices = append(q.Choices, Choice{Value: pointOut, Label: "换成了这些人，把这些行指出来"})
+	return uniform && silent
+}
+
+// exceptions returns a function that tells the values by which rows stand out: any text in a column of remarks, and a rare one in a
+// column that is otherwise empty or that holds flags. heading is the column's folded heading.
+func (c *contents) exceptions(heading string) func(value string) bool {
+	usual, rows := "", c.blank
+	for _, v := range c.values {
+		if IsPlaceholder(v) {
+			rows += c.count[v]
+		} else if flagHeading.MatchString(heading) && c.count[v] > rows {
+			usual, rows = v, c.count[v]
+		}
 	}
-	q.Choices = append(q.Choices, Choice{Value: "no", Label: "不是，不读这一列"})
-	return f.askAboutColumns(q)
+	rest := c.rows - rows
+	rare := 4*rest <= c.rows && rest <= max(3, c.rows/10)
+	remarks := remarkHeading.MatchString(heading)
+	return func(v string) bool {
+		if c.kind != Text || IsPlaceholder(v) || affirmingText.MatchString(v) {
+			return false
+		}
+		return remarks && c.count[v] < c.rows || rare && v != usual && (usual != "" || strings.ContainsFunc(v, isHan))
+	}
 }

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"math/big"
 	"regexp"
 	"strconv"
 	"strings"
@@ -131,3 +132,15 @@ func (c Cell) Whole() string {
 
 // HasLostCharacters reports whether the text has a question mark or a box, which programs save in place of characters they cannot encode.
 func (c Cell) HasLostCharacters() bool { return strings.ContainsAny(c.Text, "?？□■〓\uFFFD") }
+
+// Rounded returns the text of a stored number with at most two decimals, rounded as a spreadsheet shows it. Other texts stay as they are.
+func (c Cell) Rounded() string {
+	if m := storedFraction.FindStringSubmatch(c.Text); !c.Number || m == nil || len(m[2]) <= 2 {
+		return c.Text
+	}
+	value, ok := new(big.Rat).SetString(c.Text)
+	if !ok {
+		return c.Text
+	}
+	return value.FloatString(2)
+}

@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"encoding/xml"
+	"errors"
 	"io"
 	"path"
 	"slices"
@@ -28,7 +29,8 @@ type workbook struct {
 	shared   []string
 	rich     map[int]richText // the shared texts that have runs with their own fonts
 	styles   []style          // by the number that a cell names
-	from1904 bool             // day 0 is 1 January 1904
+	theme    [10]colour
+	from1904 bool // day 0 is 1 January 1904
 	used     usage
 }
 
@@ -87,6 +89,11 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	}
 	if name := b.findPart(related, "sharedStrings", partName(main, "sharedStrings.xml")); name != "" {
 		if err := b.readSharedStrings(name); err != nil {
+			return nil, nil, err
+		}
+	}
+	if name := b.findPart(related, "theme", ""); name != "" {
+		if err := b.readTheme(name); errors.Is(err, errSize) { // a damaged theme only loses colours
 			return nil, nil, err
 		}
 	}

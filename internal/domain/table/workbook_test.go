@@ -217,7 +217,7 @@ func TestGreedyWorkbooks(t *testing.T) {
 		"shared texts":              parts("xl/sharedStrings.xml", "<sst>"+strings.Repeat("<si/>", maxShared+1)+"</sst>"),
 		"parts":                     many,
 	} {
-		_, _, err := readAll(filetest.Zip(t, all), limits)
+		_, _, err := readSheets("a.xlsx", filetest.Zip(t, all), rolls(limits))
 		refusedAs(t, err, "roll.too_large", name)
 	}
 	// The last column that is allowed, an empty cell beyond it, and just as many attributes as are harmless.

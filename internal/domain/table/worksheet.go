@@ -76,7 +76,34 @@ func (b *workbook) readSheet(name string) ([]line, error) {
 	if !s.started {
 		return nil, errShape
 	}
+	if err := b.readComments(name, &s.grid); err != nil {
+		return nil, err
+	}
 	return s.grid.finish()
+}
+
+// readComments adds the comments of the sheet whose part is called name to its grid.
+func (b *workbook) readComments(name string, g *grid) error {
+	related, err := b.relationships(name)
+	part := b.findPart(related, "comments", "")
+	if err != nil || part == "" {
+		return err
+	}
+	var runs runReader
+	row := 0
+	return b.parsePart(part, func(open []string, token xml.Token) error {
+		runs.visit(open, token)
+		if !isWithin(open, "comment") {
+			return nil
+		}
+		switch t := token.(type) {
+		case xml.StartElement:
+			_, row, _ = parseCellName(attribute(t, "ref"))
+		case xml.EndElement:
+			g.comment(row, runs.takeText().whole)
+		}
+		return nil
+	})
 }
 
 // startElement handles the start of a row, cell, formula, value or merged range.
@@ -168,10 +195,13 @@ func (s *sheetReader) endCell() error {
 	}
 	// The result of =IF(A1="","",…) is an empty cell; a formula that was never calculated has no result at all.
 	c.Formula = s.cell.formula && (c.Text != "" || s.cell.kind != "str" || !s.cell.stored)
+	rest := format.unstruckText(c.Text)
 	if c.Text == text.whole {
-		return s.grid.put(s.at, c, text.rest(format))
+		rest = text.rest(format)
 	}
-	return s.grid.put(s.at, c, format.unstruckText(c.Text))
+	err := s.grid.put(s.at, c, rest)
+	s.grid.paint(s.at, format.tint)
+	return err
 }
 
 func yesNoCell(value string) Cell {

@@ -28,6 +28,7 @@ type xmlSpreadsheet struct {
 	skip        struct{ rows, columns int } // that the current row and cell cover besides their own
 	cell        storedCell
 	whole, rest []byte
+	comment     []byte
 }
 
 func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
@@ -92,10 +93,13 @@ func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 		x.styleID, s = attribute(t, "ID"), x.styles[attribute(t, "Parent")]
 	case isWithin(open, "Font"):
 		s.struck = isTrue(attribute(t, "StrikeThrough"))
+		s.tint.font = hexColour(attribute(t, "Color"))
+	case isWithin(open, "Interior"):
+		s.tint.fill = hexColour(attribute(t, "Color"))
 	case isWithin(open, "NumberFormat"):
-		struck := s.struck
+		look := s
 		s = parseNumberFormat(attribute(t, "Format"))
-		s.struck = struck
+		s.struck, s.tint = look.struck, look.tint
 	}
 	x.styles[x.styleID] = s
 	if len(x.styles) > maxStyles {
@@ -116,7 +120,7 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 		id = x.columns[x.at.column]
 	}
 	x.cell = storedCell{style: x.styles[id], formula: attribute(t, "Formula") != ""}
-	x.whole, x.rest = x.whole[:0], x.rest[:0]
+	x.whole, x.rest, x.comment = x.whole[:0], x.rest[:0], x.comment[:0]
 	return x.grid.merge(mergedRange{top: x.at.row, left: x.at.column, bottom: x.at.row + down, right: x.at.column + x.skip.columns})
 }
 
@@ -125,7 +129,9 @@ func (x *xmlSpreadsheet) addText(open []string, text []byte) {
 	switch {
 	case isWithin(open, "WorksheetOptions", "Visible"):
 		x.hidden = strings.Contains(string(text), "Hidden")
-	case slices.Contains(open, "Data") && !slices.Contains(open, "Comment"):
+	case slices.Contains(open, "Comment"):
+		x.comment = append(x.comment, text...)
+	case slices.Contains(open, "Data"):
 		x.whole = append(x.whole, text...)
 		// A run of rich text has its own font.
 		if !slices.Contains(open, "S") && (!x.cell.style.struck || !isWithin(open, "Data")) {
@@ -168,8 +174,12 @@ func (x *xmlSpreadsheet) endCell() error {
 		c.Fault = true
 	}
 	c.Formula = x.cell.formula && (c.Text != "" || !x.cell.stored)
+	rest := format.unstruckText(c.Text)
 	if c.Text == value {
-		return x.grid.put(x.at, c, trimValue(string(x.rest)))
+		rest = trimValue(string(x.rest))
 	}
-	return x.grid.put(x.at, c, format.unstruckText(c.Text))
+	err := x.grid.put(x.at, c, rest)
+	x.grid.paint(x.at, format.tint)
+	x.grid.comment(x.at.row, string(x.comment))
+	return err
 }

@@ -55,7 +55,8 @@ func New(d Deps) (module.Module, Reads) {
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	service := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
-		Committees: s, PublicURL: d.PublicURL,
+		TableAnswers: d.Store,
+		Committees:   s, PublicURL: d.PublicURL,
 		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Auth.Proxies, Clock: d.Clock, Logger: d.Logger,
 	})
 	m := service.Module()

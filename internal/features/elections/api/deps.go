@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
@@ -28,7 +29,7 @@ type Deps struct {
 	Counting     Counting
 	Electorates  Electorates
 	Terms        Terms
-	TableAnswers roll.TableAnswers
+	TableAnswers table.Memory
 	Readings     roll.Readings
 	// PeopleKey returns the digest key by which the people of a scope are matched across rolls.
 	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -89,13 +90,17 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	if o.Answers, err = roll.Answers(ctx, s.TableAnswers, f.place.Community, upload.Answers); err != nil {
+	if o.Answers, err = table.WithRemembered(ctx, s.TableAnswers, f.place.Community, upload.Answers); err != nil {
 		return electorate.Report{}, err
 	}
 	if o.Current, err = electorate.AllVoters(ctx, s.Electorates, f.kase.Number); err != nil {
 		return electorate.Report{}, err
 	}
-	o.Add = add
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	o.Add, o.Community = add, record.Tree(units).CommunityName(f.place.Community)
 	return electorate.Read(upload.Name, upload.Content, o)
 }
 
@@ -160,7 +165,7 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	if err := rollImport.CheckReport(r.Questions, r.BadRows, form.SkipBad); err != nil {
 		return nil, err
 	}
-	if err := s.TableAnswers.SaveTableAnswers(ctx, f.place.Community, table.ReusableAnswers(r.Questions), f.by.Title(), s.Clock.Now()); err != nil {
+	if err := s.TableAnswers.SaveTableAnswers(ctx, f.place.Community, r.Remembered(), f.by.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
 	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}

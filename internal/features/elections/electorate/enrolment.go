@@ -24,6 +24,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts := make([]string, len(spec.Columns))
 	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home
 	texts[colKind], texts[colSince] = e.Kind.Label(), e.Since
+	o.typed = true
 	r := readTable(table.CheckTypedRow(spec, texts), o)
 	refuse := func(format string, args ...any) (Elector, error) {
 		return Elector{}, procedure.Errorf(procedure.Invalid, CodePerson, format, args...)

@@ -23,9 +23,12 @@ type Occasion struct {
 	ResidenceLaw string
 	Key          identity.Key      // the district's digest key, which matches people across rolls
 	Answers      map[string]string // the user's answers to an earlier report's questions, by ID
+	Community    string            // the name of the community that elects
 	Current      []Elector         // the voters of the roll's newest version
 	// Add adds the file to Current instead of replacing it. A file of corrections is always added.
 	Add bool
+
+	typed bool // the row comes from a form, not from a file
 }
 
 // Report is the result of reading a roll file. Nothing is stored.
@@ -38,7 +41,7 @@ type Report struct {
 
 // Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and the rejected rows.
 func Read(name string, content []byte, o Occasion) (Report, error) {
-	t, err := table.Read(name, content, spec, o.Answers)
+	t, err := table.Read(name, content, specFor(o), o.Answers)
 	if err != nil {
 		return Report{}, err
 	}
@@ -118,9 +121,9 @@ func (r *reader) readPerson(row *table.Row) *draft {
 		v.Group = cmp.Or(r.groups[key], group)
 		r.groups[key], row.Cells[colGroup].Text = v.Group, v.Group
 	}
-	r.readIDNumber(d)
 	d.home.Room = d.home.Door()
 	v.Home = d.home.String()
+	r.readIDNumber(d)
 	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.IsCellRejected(colAddress) {
 		row.Reject(colRoom, "没有填写：每户派一名代表的，须写明是哪一户")
 	}
@@ -149,15 +152,19 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	return d
 }
 
-// readIDNumber sets d's identity number, match digests and date of coming of age. It rejects the row if the number is absent or invalid.
+// readIDNumber sets d's identity number, match digests and date of coming of age. It rejects the row if the number is invalid, or absent
+// from a file that has numbers. A person whose number identifies nobody has none, and is matched by name and home.
 func (r *reader) readIDNumber(d *draft) {
-	text := d.row.Require(colID)
-	if text == "" {
+	if (r.Has[colID] || r.typed) && d.row.Require(colID) == "" {
 		return
 	}
+	text := d.row.Text(colID)
 	n, why := identity.ReadNumber(text)
-	if why == "" && n.IsZero() {
+	switch identifying, fault := identity.ReadIdentifying(text); {
+	case r.typed && why == "" && n.IsZero():
 		why = "没有号码"
+	case !r.typed && identifying == nil && fault == "":
+		n, why = identity.Number{}, ""
 	}
 	if why != "" {
 		d.row.Reject(colID, "%s", why)
@@ -165,6 +172,12 @@ func (r *reader) readIDNumber(d *draft) {
 	}
 	d.number, d.voter.ID = n, n.Shown()
 	d.voter.Prints = newMatchDigests(r.Key, d.voter.Name, n)
+	if n.IsZero() {
+		d.voter.Prints.Shown = r.Key.Digest("home", identity.FoldName(d.voter.Name), d.voter.Group, d.home.Key())
+	}
+	if n.IsZero() && text != "" {
+		d.row.Doubt(colID, "不能区分同名的人，当作没有号码")
+	}
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
@@ -233,9 +246,9 @@ func (r *reader) checkDuplicates() {
 	own := slices.DeleteFunc(slices.Clone(r.drafts), func(d *draft) bool { return !d.row.Good() })
 	mentions := make([]identity.Mention, len(own))
 	for i, d := range own {
-		mentions[i] = identity.Mention{Name: d.voter.Name, Number: d.number, Known: d.voter.Number}
+		mentions[i] = identity.Mention{Name: d.voter.Name, Number: d.number, Known: d.voter.Number, Unnumbered: d.number.IsZero()}
 	}
-	first := identity.Compare(mentions, func(doubt identity.Doubt) bool { return r.askIfSamePerson(own[doubt.First], own[doubt.Second]) })
+	first := identity.Compare(mentions, func(doubt identity.Doubt) bool { return r.askIfSamePerson(own[doubt.First], own[doubt.Second], doubt) })
 	names := map[*table.Row]string{}
 	homes := roll.Homes{Table: r.Table, Places: places, Twice: func(first *roll.Home) string {
 		return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
@@ -272,9 +285,13 @@ func (r *reader) checkDuplicates() {
 }
 
 // askIfSamePerson asks the importing user whether two similar rows are one person. It is false until the user says yes.
-func (r *reader) askIfSamePerson(a, b *draft) bool {
+func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 	if b.row.IsStored() {
 		return false
+	}
+	if doubt.Namesakes {
+		return roll.Namesakes{Table: r.Table, Column: colName}.AreOneResident(
+			roll.Namesake{Row: a.row, Name: a.voter.Name, Home: a.voter.Home}, roll.Namesake{Row: b.row, Name: b.voter.Name, Home: b.voter.Home})
 	}
 	answer, _ := r.Ask(table.Question{
 		Row: b.row.Number, Column: r.Head(colName),

@@ -169,15 +169,16 @@ func TestColumnsAskedFor(t *testing.T) {
 	o := occasion()
 	r, err := electorate.Read("居民.csv", content, o)
 	require.NoError(t, err)
-	require.Len(t, r.Questions, 2, "%+v", r.Questions)
-	o.Answers = map[string]string{}
-	for _, q := range r.Questions {
-		o.Answers[q.ID] = q.Choices[0].Value
-	}
-	r, err = electorate.Read("居民.csv", content, o)
-	require.NoError(t, err)
+	require.Empty(t, r.Questions)
+	require.Len(t, r.Assumed, 2)
 	require.Len(t, r.Voters, 2)
 	require.Equal(t, "全社区", r.Voters[0].Group)
+
+	o.Residence = 12
+	r, err = electorate.Read("居民.csv", content, o)
+	require.NoError(t, err)
+	require.Len(t, r.Questions, 1, "now the kind of voter decides who may vote")
+	require.Equal(t, "类别", r.Questions[0].Column)
 }
 
 // TestPrints: one person is found on two rolls, whether his number is complete there or masked; two people of one name are not mixed up.

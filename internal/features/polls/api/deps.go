@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -28,7 +29,7 @@ type Deps struct {
 	Reader       Reader
 	Messages     Messages
 	Readings     roll.Readings
-	TableAnswers roll.TableAnswers
+	TableAnswers table.Memory
 	Proxies      rest.Proxies
 	Clock        clock.Clock
 	Logger       *slog.Logger

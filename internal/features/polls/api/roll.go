@@ -50,7 +50,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if err := upload.CheckSize(maxRollBytes, errRollTooLarge); err != nil {
 		return ballot.Report{}, err
 	}
-	answers, err := roll.Answers(ctx, h.TableAnswers, p.Unit, upload.Answers)
+	answers, err := table.WithRemembered(ctx, h.TableAnswers, p.Unit, upload.Answers)
 	if err != nil {
 		return ballot.Report{}, err
 	}
@@ -62,8 +62,13 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if err != nil {
 		return ballot.Report{}, err
 	}
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return ballot.Report{}, err
+	}
 	return ballot.ReadRoll(upload.Name, upload.Content, ballot.Occasion{
 		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.Clock.Now()), Current: current, Add: add,
+		Community: record.Tree(units).CommunityName(p.Unit),
 	}, ballot.DefaultLimits())
 }
 
@@ -136,7 +141,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	if err := h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, table.ReusableAnswers(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
+	if err := h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, file.Remembered(), m.actor.Title(), h.Clock.Now()); err != nil {
 		return nil, err
 	}
 	next := 0

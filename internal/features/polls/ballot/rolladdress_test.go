@@ -96,7 +96,7 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 	}
 }
 
-// TestAddressesInDoubt: what bare numbers count is asked once for the file.
+// TestAddressesInDoubt: what bare numbers count is assumed once for the file, and can be changed.
 func TestAddressesInDoubt(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -109,9 +109,9 @@ func TestAddressesInDoubt(t *testing.T) {
 	} {
 		content := located("坐落", c.first, c.second)
 		report := read(t, "a.csv", content, rules.ByOwner)
-		require.Len(t, report.Questions, 1, c.first)
-		require.Equal(t, 1, table.CountUnanswered(report.Questions))
-		o := ballot.Occasion{Counting: rules.ByOwner, Answers: map[string]string{report.Questions[0].ID: c.answer}}
+		require.Empty(t, report.Questions, c.first)
+		require.Len(t, report.Assumed, 1, c.first)
+		o := ballot.Occasion{Counting: rules.ByOwner, Answers: map[string]string{report.Assumed[0].ID: c.answer}}
 		report, err := ballot.ReadRoll("a.csv", content, o, ballot.DefaultLimits())
 		require.NoError(t, err)
 		assert.Equal(t, c.want, homes(report), c.first+" "+c.answer)

@@ -25,7 +25,6 @@ func TestBroughtRolls(t *testing.T) {
 		area        int64  // 0.01 m²
 		blamed      []int  // rows
 		notes       string // what the report says of the whole file
-		answers     []string
 	}{
 		"three-sheets.xlsx":       {good: 12, heads: 12, area: 96600, notes: "读了 3 张工作表"},
 		"cover-sheet.xlsx":        {good: 4, heads: 4, area: 32200, notes: "没有表头，没有读"},
@@ -35,7 +34,7 @@ func TestBroughtRolls(t *testing.T) {
 		"codes-as-dates.xlsx":     {blamed: []int{2, 3, 4}},
 		"rare-lost.csv":           {good: 3, heads: 3, area: 24150, blamed: []int{5, 6}},
 		"title-rows.xlsx":         {good: 4, heads: 4, area: 32200, notes: "上面 2 行没有读"},
-		"own-headings.xlsx":       {good: 4, heads: 4, area: 32200, answers: []string{"all:住宅", "all:登记簿"}},
+		"own-headings.xlsx":       {good: 4, heads: 4, area: 32200},
 		"area-heading.xlsx":       {good: 4, heads: 4, area: 32200},
 		"heading-line-break.xlsx": {good: 4, heads: 4, area: 32200},
 		"semicolon.csv":           {good: 4, heads: 4, area: 32200},
@@ -43,7 +42,7 @@ func TestBroughtRolls(t *testing.T) {
 		"tab-utf16.csv":           {good: 4, heads: 4, area: 32200},
 		"co-owner-rows.xlsx":      {good: 3, heads: 3, area: 24150},
 		"totals.xlsx":             {good: 4, heads: 4, area: 32200, notes: "是合计，没有读"},
-		"areas.xlsx":              {good: 5, heads: 5, area: 143800, blamed: []int{7, 8, 9, 10, 11, 12}},
+		"areas.xlsx":              {good: 6, heads: 6, area: 152735, blamed: []int{8, 9, 10, 11, 12}, notes: "四舍五入"},
 		"tab-after.csv":           {good: 3, heads: 3, area: 24150},
 		"apostrophe.csv":          {good: 3, heads: 3, area: 24150},
 		"equals-quote.csv":        {good: 3, heads: 3, area: 24150},
@@ -51,16 +50,6 @@ func TestBroughtRolls(t *testing.T) {
 		content, err := os.ReadFile(filepath.Join("testdata", "brought", file))
 		require.NoError(t, err)
 		report := read(t, file, content, rules.ByOwner)
-		if len(want.answers) > 0 {
-			require.Len(t, report.Questions, len(want.answers), file)
-			require.Empty(t, report.Lines, file)
-			answers := map[string]string{}
-			for i, q := range report.Questions {
-				answers[q.ID] = want.answers[i]
-			}
-			report, err = ballot.ReadRoll(file, content, ballot.Occasion{Counting: rules.ByOwner, Answers: answers}, ballot.DefaultLimits())
-			require.NoError(t, err, file)
-		}
 		assert.Zero(t, table.CountUnanswered(report.Questions), file)
 		assert.Len(t, report.Lines, want.good, "%s %v", file, report.Bad)
 		var blamed []int

@@ -85,7 +85,7 @@ func (k *checker) buildReport() (report Report) {
 	}
 	if k.Counting == rules.ByOwner {
 		total, _ := k.Total(k.at[fieldArea])
-		if stated, why := parseArea(stripAreaFormatting(total.Text), total.Number); why == "" && stated != read {
+		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
 			k.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
 		}
 	}
@@ -142,23 +142,36 @@ func (r rowReader) readRow() {
 		l.Voter = "" // joint owners have still to choose their voter
 	}
 	l.Developer = r.fieldText(fieldDeveloper) == table.Yes
-	if r.Counting == rules.ByResident {
+	if r.Counting == rules.ByResident && r.Has[r.at[fieldIDs]] {
 		r.require(fieldIDs)
 	}
 	r.readOwners()
-	if r.Counting != rules.ByOwner {
+	if r.Counting == rules.ByOwner {
+		l.AreaSource, l.Delivered = parseAreaSource(r.fieldText(fieldSource)), r.readDelivered()
+		r.readArea()
+		r.checkOwnership()
+	}
+	if r.Has[r.at[fieldIDs]] && r.needsNumbers(*l) && !hasAllOwnerIDs(*l) {
+		r.draft.row.Doubt(r.at[fieldIDs], "没有能区分同名人的号码")
+	}
+}
+
+// readArea reads the home's area. A number that a spreadsheet stores with more than two decimals is rounded, as it is shown.
+func (r rowReader) readArea() {
+	if r.require(fieldArea) == "" {
 		return
 	}
-	l.AreaSource, l.Delivered = parseAreaSource(r.require(fieldSource)), r.readDelivered()
-	if text := r.require(fieldArea); text != "" {
-		var why string
-		if l.Area, why = parseArea(stripAreaFormatting(text), r.cell(fieldArea).Number); why != "" {
-			r.reject(fieldArea, "%s", why)
-		} else {
-			r.cell(fieldArea).Text = formatArea(l.Area)
-		}
+	cell := r.cell(fieldArea)
+	text := cell.Rounded()
+	if text != cell.Text {
+		r.Note("", 0, "面积有两位以上小数的，四舍五入到两位")
 	}
-	r.checkOwnership()
+	area, why := parseArea(stripAreaFormatting(text), cell.Number)
+	if why != "" {
+		r.reject(fieldArea, "%s", why)
+		return
+	}
+	r.draft.line.Area, cell.Text = area, formatArea(area)
 }
 
 // readAddress reads the home's address, use and code. An unreadable address is reported once, not for each missing part.

@@ -47,9 +47,7 @@ func TestBadLines(t *testing.T) {
 		"no owner":                {[]string{"业主姓名", ""}, "业主姓名", "没有填写"},
 		"empty owner":             {[]string{"业主姓名", "甲；；乙"}, "业主姓名", "没有姓名"},
 		"owner twice":             {[]string{"业主姓名", "甲；甲", "证件号码", "1；1"}, "业主姓名", "重复"},
-		"ids too few":             {[]string{"业主姓名", "甲；乙；丙", "证件号码", "1；2"}, "证件号码", "不对应"},
-		"no id":                   {[]string{"证件号码", ""}, "证件号码", "没有证件号码"},
-		"one id missing":          {[]string{"业主姓名", "甲；乙", "证件号码", "1；；"}, "证件号码", "没有证件号码"},
+		"ids too few":             {[]string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, "证件号码", "不对应"},
 		"shares below one":        {[]string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；1/3"}, "份额", "合计是 5/6"},
 		"shares above one":        {[]string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；2/3"}, "份额", "合计是 7/6"},
 		"share of nothing":        {[]string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/0；1/2"}, "份额", "分母为零"},
@@ -116,7 +114,9 @@ func TestGoodLines(t *testing.T) {
 		"company":                {"业主姓名", "示例商贸公司", "投票人", "示例-经办", "用途", "非住宅"},
 		"the developer, no id":   {"业主姓名", "示例置业", "证件号码", "", "建设单位所有", "是"},
 		"not delivered, no id":   {"证件号码", "", "已交付", "N"},
-		"two of one name":        {"业主姓名", "甲；甲", "证件号码", "1；2"},
+		"two of one name":        {"业主姓名", "甲；甲", "证件号码", "E1；E2"},
+		"no id":                  {"业主姓名", "丁", "证件号码", ""},
+		"one id missing":         {"业主姓名", "甲；乙", "证件号码", "E1；；"},
 		"separator at the end":   {"业主姓名", "甲；", "证件号码", "1；"},
 		"same room, other floor": {"房号", "0001", "楼层", "2"},
 		"nothing to say":         {"监护人", "无", "联系方式", "/", "份额", "-", "投票人", "—"},
@@ -165,15 +165,15 @@ func TestBuyerKeys(t *testing.T) {
 		rows []row
 		why  string
 	}{
-		"same key, other owner":       {[]row{k("1", "甲", "1", "K1"), k("2", "乙", "2", "K1")}, "业主却不同"},
-		"same owner, other key":       {[]row{k("1", "甲", "1", "K1"), k("2", "甲", "1", "K2")}, "买受人标识却不同"},
-		"one buyer, owners in turn":   {[]row{k("1", "甲；乙", "1；2", "K1"), k("2", "乙；甲", "2；1", "K1")}, ""},
-		"one name, two people":        {[]row{k("1", "甲", "1", "K1"), k("2", "甲", "2", "K2")}, ""},
-		"one key, an id missing":      {[]row{k("1", "甲", "1", "K1"), k("2", "甲", "", "K1")}, ""},
-		"a key for another, id apart": {[]row{k("1", "甲", "1", "K1"), k("2", "甲", "2", "K1")}, "业主却不同"},
-		"half of them":                {[]row{k("1", "甲", "1", "K1"), k("2", "乙", "2", "")}, "这一行没有填写"},
-		"the developer needs none":    {[]row{k("1", "甲", "1", "K1"), k("2", "示例置业", "9", "", "建设单位所有", "是")}, ""},
-		"nor a unit not delivered":    {[]row{k("1", "甲", "1", "K1"), k("2", "乙", "1", "K1", "已交付", "否")}, ""},
+		"same key, other owner":       {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "K1")}, "业主却不同"},
+		"same owner, other key":       {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E1", "K2")}, "买受人标识却不同"},
+		"one buyer, owners in turn":   {[]row{k("1", "甲；乙", "E1；E2", "K1"), k("2", "乙；甲", "E2；E1", "K1")}, ""},
+		"one name, two people":        {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E2", "K2")}, ""},
+		"one key, an id missing":      {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "", "K1")}, ""},
+		"a key for another, id apart": {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E2", "K1")}, "业主却不同"},
+		"half of them":                {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "")}, "这一行没有填写"},
+		"the developer needs none":    {[]row{k("1", "甲", "E1", "K1"), k("2", "示例置业", "E9", "", "建设单位所有", "是")}, ""},
+		"nor a unit not delivered":    {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E1", "K1", "已交付", "否")}, ""},
 	} {
 		report := read(t, "a.csv", filled(t, rules.ByOwner, "csv", c.rows...), rules.ByOwner)
 		if c.why == "" {
@@ -191,7 +191,7 @@ func TestHouseholdsAndResidents(t *testing.T) {
 	report := read(t, "a.csv", []byte("编号,楼栋,户代表\n1,1,甲；乙\n2,1,甲\n3,1,甲\n"), rules.ByHousehold)
 	require.Len(t, report.Bad, 1)
 	assert.Equal(t, table.BadLine{Row: 2, Column: "户代表", Value: "甲；乙", Why: "只能填一人，一人一行"}, report.Bad[0])
-	report = read(t, "a.csv", []byte("编号,楼栋,姓名,证件号码\n1,1,甲,11\n2,1,甲,12\n3,2,甲,11\n4,2,甲,\n"), rules.ByResident)
+	report = read(t, "a.csv", []byte("编号,楼栋,姓名,证件号码\n1,1,甲,E11\n2,1,甲,E12\n3,2,甲,E11\n4,2,甲,\n"), rules.ByResident)
 	require.Len(t, report.Bad, 2)
 	assert.Equal(t, table.BadLine{Row: 4, Column: "姓名", Value: "甲", Why: "与第 2 行是同一人"}, report.Bad[0])
 	assert.Equal(t, "没有填写", report.Bad[1].Why)
@@ -225,7 +225,6 @@ func TestSpreadsheetCells(t *testing.T) {
 		"area as number":      {head: "建筑面积（平方米）", set: value(80.25), area: 8025},
 		"area of one tenth":   {head: "建筑面积（平方米）", set: value(94.1), area: 9410},
 		"area whole":          {head: "建筑面积（平方米）", set: value(80), area: 8000},
-		"area not exact":      {head: "建筑面积（平方米）", set: value(79.999999999), why: "小数多于两位", value: "79.999999999"},
 		"area negative":       {head: "建筑面积（平方米）", set: value(-80), why: "须大于零", value: "-80"},
 		"area as formula":     {head: "建筑面积（平方米）", set: formula("40+40"), area: 8000},
 		"contact as formula":  {head: "联系方式", set: formula("A1"), area: 8000},

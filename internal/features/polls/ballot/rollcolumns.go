@@ -71,16 +71,19 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 		code.Note, code.Example, ids.Note = "户的编号，全表不得重复", "3-1-201", "完整的身份证号码导入时隐去出生日期"
 		code.Also, all[fieldGuardian] = append(code.Also, "户号"), table.Column{}
 		all[fieldNames] = table.Column{Head: "户代表", Kind: table.Name, Required: true, Max: 60, Note: "只填一人", Example: "示例-张一",
-			Also: []string{"户代表姓名", "户主", "户主姓名", "代表姓名", "姓名"}}
+			Like: regexp.MustCompile(`^(住户|业主|居民|产权人|房主)(姓名|名称)?$`), Also: []string{"户代表姓名", "户主", "户主姓名", "代表姓名", "姓名"}}
 	case rules.ByResident:
 		code.Note, code.Example = "居民的编号，全表不得重复", "0101-00001"
-		ids.Required, ids.Note = true, "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
+		ids.Required, ids.Waiver, ids.Note = true, roll.NoNumbers, "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
 		all[fieldNames] = table.Column{Head: "姓名", Kind: table.Name, Required: true, Max: 60, Note: "年满十八周岁的居民，一人一行", Example: "示例-张一",
-			Also: []string{"居民姓名", "居民"}}
+			Also: []string{"居民姓名", "居民"}, Like: regexp.MustCompile(`^(人员|成员|家庭成员|住户|户主)姓名$|^名字$`)}
 	default:
 		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(c))
 	}
-	l := layout{spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true}}
+	l := layout{spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: c == rules.ByResident}}
+	if c != rules.ByResident {
+		l.spec.Standing = []string{"业主", "业主本人", "产权人", "权利人", "户主"}
+	}
 	for f, column := range all {
 		l.at[f] = -1
 		if column.Head != "" {
@@ -115,7 +118,8 @@ func commonColumns() [fields]table.Column {
 			Also: []string{"房屋编号", "房屋编码", "房屋代码", "房产编号", "专有部分编号", "户编号", "居民编号", "人员编号"}},
 		fieldEstate: roll.Estate, fieldBuilding: roll.Building, fieldStair: roll.Stair, fieldFloor: roll.Floor, fieldRoom: roll.Room, fieldAddress: roll.Address,
 		fieldIDs: roll.Document, fieldBorn: roll.Born, fieldAge: roll.Age,
-		fieldGuardian: {Head: "监护人", Kind: table.Name, Several: true, Max: 30, Also: []string{"监护人姓名", "法定监护人"}, Note: "未成年人或者无完全民事行为能力的人，由监护人投票"},
+		fieldGuardian: {Head: "监护人", Kind: table.Name, Several: true, Max: 30, Also: []string{"监护人姓名", "法定监护人"},
+			Note: "未成年人或者无完全民事行为能力的人，由监护人投票"},
 		fieldContact: {Head: "联系方式", Kind: table.Phone, Several: true, Max: 60, Note: "送达和上门用", Example: "13800000000",
 			Also: []string{"联系电话", "电话", "电话号码", "手机", "手机号", "手机号码", "移动电话", "联系手机", "业主电话", "业主联系电话", "业主联系方式", "产权人电话"}},
 	}
@@ -136,14 +140,16 @@ var areaUnits = []string{"平方米", "㎡", "平米", "平方"}
 func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldCode].Note, all[fieldCode].Example = "专有部分的编号，全表不得重复", "1-1-101"
 	all[fieldUse] = table.Column{Head: "用途", Kind: table.Word, Required: true, Max: 20, Words: []string{"住宅", "非住宅", "车位"}, Means: normalizeUse,
-		Note: "住宅、非住宅、车位之一", Example: "住宅",
+		Note: "住宅、非住宅、车位之一", Example: "住宅", Assume: "住宅", Guess: guessUse,
 		Also: []string{"房屋用途", "规划用途", "房屋规划用途", "证载用途", "设计用途", "房屋性质", "房屋类型", "物业类型"},
 		// A cellar that is registered with its home has no vote, one with a title of its own has (最高法建筑物区分所有权解释第二条).
 		Labels: map[string]string{"住宅": "是住宅，计票", "非住宅": "有自己的产权登记，算非住宅，计票", "车位": "同车位一样对待", "": "没有自己的产权登记，不列入清册"}}
 	all[fieldArea] = table.Column{Head: "建筑面积（平方米）", Kind: table.Amount, Required: true, Max: 20, Units: areaUnits, Note: "平方米，至多两位小数", Example: "80.00",
+		Like: regexp.MustCompile(`^(房屋|房产|实测|测绘|产权|产证|合同|登记|证载|确权|专有部分)*总?(建筑)?总?面积(平方米|平米|m2)?$|^建面`),
 		Also: []string{"面积", "房屋建筑面积", "产权面积", "登记面积", "证载面积", "产权建筑面积", "房屋面积"}}
 	all[fieldSource] = table.Column{Head: "面积来源", Kind: table.Word, Required: true, Max: 20, Words: []string{"登记簿", "实测", "合同"},
 		Note: "有登记簿的依登记簿，没有的依实测，再没有的依合同", Example: "登记簿", Also: []string{"面积依据", "面积出处", "建筑面积来源"},
+		Assume: table.Absent, Waiver: "没有写明，不影响计票",
 		Means: table.Synonyms(map[string]string{
 			"登记簿": "不动产登记簿 不动产权证书 不动产权证 房屋所有权证 房产证 产权证 登记 登记薄 房屋登记簿 产权登记 不动产登记",
 			"实测":  "测绘 测绘成果 实测绘 实测面积 实测报告 测绘报告",
@@ -155,21 +161,24 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldNames] = table.Column{Head: "业主姓名", Kind: table.Name, Several: true, Required: true, Max: 600, Note: "几个人之间用分号隔开；尚未出售的可以不填", Example: "示例-张一；示例-李二",
 		Also: []string{"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称", "所有权人", "所有权人姓名",
 			"房屋所有权人", "所有人", "房主", "房主姓名", "业主姓名名称"},
+		Like:  regexp.MustCompile(`^(买受人|购房人|购房者|客户|户主|住户|产权所有人|房屋产权人|不动产权利人)(姓名|名称)?$`),
 		More:  coOwnerHeadings("", "姓名"),
 		Means: table.Synonyms(map[string]string{unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有"})}
 	ids := &all[fieldIDs]
 	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码", "证件号", "证件号码")
-	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；没有买受人标识时必填"
+	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；不填的，同名的业主要说明是否同一人"
 	ids.Example = "990101********0015；990101********0028"
 	all[fieldShares] = table.Column{Head: "份额", Kind: table.Amount, Several: true, Max: 600, Note: "分数，与姓名一一对应，用分号隔开，合计等于 1", Example: "1/2；1/2",
 		Also: []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"}, More: coOwnerHeadings("份额")}
 	all[fieldBuyer] = table.Column{Head: "买受人标识", Max: 40, Also: []string{"买受人编号", "业主标识", "买受人代码"},
 		Note: "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填", Example: "K002"}
 	all[fieldDeveloper] = table.YesNo(table.Column{Head: "建设单位所有", Max: 10, Note: "尚未出售的填“是”；建设单位名下各单元合计一票人数", Example: table.No,
+		Assume: table.No,
 		Also:   []string{"是否建设单位所有", "开发商所有", "是否开发商所有", "是否未售", "未售", "建设单位持有", "销售状态", "销售情况", "售出情况"},
 		Labels: map[string]string{table.Yes: "还没有售出，是建设单位的", table.No: "已经售出"}},
 		"未售 未售出 未出售 尚未出售 未销售 待售 在售", "已售 已售出 已出售 已销售 售出")
 	all[fieldDelivered] = table.YesNo(table.Column{Head: "已交付", Max: 10, Note: "已出售但尚未交付的填“否”，由建设单位投票；不填视为已交付", Example: table.Yes,
+		Assume: table.Yes,
 		Also:   []string{"是否交付", "是否已交付", "交付", "交付情况", "交付状态", "是否交房", "已交房", "交房情况", "是否收房", "收房情况", "是否交楼", "交楼情况", "交房状态", "交楼状态"},
 		Labels: map[string]string{table.Yes: "已经交付，由业主投票", table.No: "还没有交付，由建设单位投票"}},
 		"已交 已收房 已交楼 已交付 已交房 已入住", "未交 尚未交付 未收房 未交楼 未交付 未交房")
@@ -177,7 +186,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Also:  []string{"表决人", "投票代表", "共有人代表", "推选的投票人"},
 		Means: table.Synonyms(map[string]string{selfName: "本人 业主 业主本人 户主 户主本人 同业主 产权人"})}
 	// Many lists say on which day a home was handed over, and not whether it was.
-	all[fieldHandover] = table.Column{Head: "交房日期", Kind: table.Day, Max: 40, Extra: true,
+	all[fieldHandover] = table.Column{Head: "交房日期", Kind: table.Day, Max: 40, Extra: true, Like: regexp.MustCompile(`^(实际)?[交收接][房楼付](日期|时间|日)$`),
 		Also: []string{"交房时间", "交付日期", "交付时间", "实际交付日期", "实际交房日期", "交楼日期", "交楼时间", "收房日期", "收房时间", "接房日期", "接房时间", "入伙日期",
 			"入伙时间", "入住日期", "入住时间"}}
 	all[fieldSpace] = table.Column{Head: "车位号", Max: 20, Extra: true, Also: []string{"车位编号", "车位号码", "车库号", "车库编号"}}
@@ -211,6 +220,17 @@ func normalizeUse(text string) string {
 		text = landUse.ReplaceAllString(text, "")
 	}
 	return uses(text)
+}
+
+// dwelling is a kind of home: 高层住宅, 经济适用住房.
+var dwelling = regexp.MustCompile(`^[^不非商]*(住宅|住房|洋房|别墅|安置房|房改房)$|^(商品房|[多高]层|小高层)$`)
+
+// guessUse suggests 住宅 for a kind of home. A title suggests nothing: 业主车位表 may list homes with their spaces.
+func guessUse(head, text string) string {
+	if head != "" && dwelling.MatchString(text) {
+		return "住宅"
+	}
+	return ""
 }
 
 // Template returns an empty roll to fill in and import. format is "xlsx" or "csv".

@@ -81,11 +81,11 @@ func (k *checker) rejectDuplicateHomes() {
 	}
 }
 
-// rejectDuplicateResidents rejects the later rows of a resident who is listed twice. It skips residents without an identity number.
+// rejectDuplicateResidents rejects the later rows of a resident who is listed twice.
 func (k *checker) rejectDuplicateResidents() {
 	people := firstSeen{}
 	for i, d := range k.drafts {
-		if !hasAllOwnerIDs(d.line) || len(d.line.Owners) == 0 {
+		if len(d.line.Owners) == 0 || d.line.Owners[0].ID+d.line.Owners[0].Person == "" {
 			continue
 		}
 		if first := people.add(ownerSetKey(d.line), i); first >= 0 {

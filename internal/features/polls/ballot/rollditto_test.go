@@ -85,5 +85,5 @@ func TestHandover(t *testing.T) {
 	require.Len(t, report.Bad, 1)
 	report, err = ballot.ReadRoll("a.csv", file("约定交房日期", "2024-05-01"), o, ballot.DefaultLimits())
 	require.NoError(t, err)
-	require.Len(t, report.Questions, 1, "is it this column?")
+	require.Equal(t, []string{"约定交房日期"}, report.Unused, "it is not the day on which the home was handed over")
 }

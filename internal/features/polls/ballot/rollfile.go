@@ -35,11 +35,12 @@ type Report struct {
 
 // Occasion holds the parameters for reading a roll.
 type Occasion struct {
-	Counting rules.Counting
-	Answers  map[string]string // the user's answers to the questions of an earlier reading, by question id
-	Key      identity.Key      // for the digests in Owner.Person: see Secret.People
-	Day      calendar.Date     // the day of the import, at which ages are computed; zero: ages are not checked
-	Current  []Line            // the newest version of the roll
+	Counting  rules.Counting
+	Answers   map[string]string // the user's answers to the questions of an earlier reading, by question id
+	Key       identity.Key      // for the digests in Owner.Person: see Secret.People
+	Day       calendar.Date     // the day of the import, at which ages are computed; zero: ages are not checked
+	Community string            // the name of the community that holds the vote; empty if another kind of unit does
+	Current   []Line            // the newest version of the roll
 	// Add: the file is added to Current and does not replace it. A file of corrections always is.
 	Add bool
 }
@@ -51,6 +52,7 @@ func ReadRoll(name string, content []byte, o Occasion, limits Limits) (Report, e
 	if err != nil {
 		return Report{}, err
 	}
+	l.spec.Community = o.Community
 	t, err := table.Read(name, content, l.spec, o.Answers)
 	if err != nil {
 		return Report{}, err

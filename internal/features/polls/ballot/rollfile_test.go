@@ -28,7 +28,7 @@ type row map[string]string
 func owned(code string, change ...string) row {
 	r := row{
 		"编号": code, "楼栋": "1", "单元": "1", "楼层": "1", "房号": code, "用途": "住宅", "建筑面积（平方米）": "80.00", "面积来源": "登记簿",
-		"业主姓名": "示例-张一", "证件号码": "990101********" + code,
+		"业主姓名": "示例-张一", "证件号码": "990101********" + strings.Repeat("0", max(4-len(code), 0)) + code,
 	}
 	for i := 0; i < len(change); i += 2 {
 		r[change[i]] = change[i+1]

@@ -30,7 +30,7 @@ func (r rowReader) readOwners() {
 	case r.require(fieldNames) == "":
 		return
 	}
-	numbers, why := identity.ReadNumbers(r.fieldText(fieldIDs))
+	numbers, why := identity.ReadIdentifying(r.fieldText(fieldIDs))
 	shares := r.readShareTexts()
 	names := []string{r.fieldText(fieldNames)}
 	if r.Counting == rules.ByOwner {
@@ -82,6 +82,11 @@ func (r rowReader) readOwners() {
 	}
 }
 
+// needsNumbers reports whether only identity numbers tell who on a line is also on another: each household votes, whoever stands for it.
+func (k *checker) needsNumbers(l Line) bool {
+	return k.Counting == rules.ByResident || k.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l)
+}
+
 // readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are used only
 // for a single owner.
 func (r rowReader) readAges() {
@@ -95,7 +100,7 @@ func (r rowReader) readAges() {
 	}
 }
 
-// checkOwnership rejects a row whose owners contradict 持有方式, whose joint owners name an outsider to vote, or whose buyer is unidentifiable.
+// checkOwnership rejects a row whose owners contradict 持有方式, or whose joint owners name an outsider to vote.
 func (r rowReader) checkOwnership() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {
@@ -119,9 +124,6 @@ func (r rowReader) checkOwnership() {
 	named := func(o Owner) bool { return identity.SameName(o.Name, l.Voter) }
 	if len(l.Owners) > 1 && l.Voter != "" && !slices.ContainsFunc(l.Owners, named) {
 		r.reject(fieldVoter, "不是这个单元的业主")
-	}
-	if !isVotedByDeveloper(l) && l.Buyer == "" && !hasAllOwnerIDs(l) {
-		r.reject(fieldIDs, "没有证件号码，也没有买受人标识，无法判断是否同一买受人")
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
 	"gongzhi/rules"
@@ -17,7 +18,7 @@ type rollPerson struct {
 	oldNumber   string // digest of a number with 15 places, of which one is computed
 	text        string // the first of the ways in which name and id are written
 	code        string // the lowest code of the person's lines
-	hasVariants bool   // name and id are written in several ways
+	hasVariants bool   // name and id are written in several ways, or the name stands alone on several lines
 }
 
 // identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person wherever name and
@@ -44,7 +45,7 @@ func (k *checker) identifyPeople() {
 	if k.Counting != rules.ByHousehold {
 		first = identity.Compare(mentions, func(d identity.Doubt) bool {
 			a, b := places[d.First], places[d.Second]
-			return k.askSamePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d.OneNumber)
+			return k.askSamePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d)
 		})
 		storedAs := map[string]int{} // those whom the current version has as one person stay one
 		same := map[int]int{}
@@ -73,7 +74,7 @@ func (k *checker) identifyPeople() {
 			p = &rollPerson{text: text, code: d.line.Code}
 			people[first[i]] = p
 		}
-		p.hasVariants = p.hasVariants || text != p.text
+		p.hasVariants = p.hasVariants || text != p.text || m.Unnumbered && first[i] != i
 		p.text, p.code = min(p.text, text), min(p.code, d.line.Code)
 		p.number = max(p.number, m.Known)
 		if hidden := m.Number.Hidden(); hidden != "" && !m.Number.Complete() {
@@ -84,7 +85,7 @@ func (k *checker) identifyPeople() {
 	for i, p := range people {
 		p.number = cmp.Or(p.number, p.oldNumber)
 		numbers[p.number]++
-		if !mentions[i].Number.IsZero() {
+		if !mentions[i].Number.IsZero() || mentions[i].Unnumbered {
 			holders[p.text]++
 		}
 	}
@@ -164,7 +165,7 @@ func collectNumberDigests(lines []Line) map[string]string {
 // newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from collectNumberDigests. For a unit
 // that the developer votes for, newMention leaves the identity number out.
 func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
-	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person}
+	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person, Unnumbered: o.ID == "" && k.needsNumbers(d.line)}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
 		m.Known = k.digestNumber(n.Hidden())
 	} else if m.Known == "" && len(before) > 0 {
@@ -188,11 +189,16 @@ const (
 )
 
 // askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
-// oneNumber means that their identity numbers match while their names differ.
-func (k *checker) askSamePerson(a, b *draft, i, j int, oneNumber bool) bool {
-	x, y := a.line.Owners[i], b.line.Owners[j]
+func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
+	x, y, oneNumber := a.line.Owners[i], b.line.Owners[j], doubt.OneNumber
 	if a.row.IsStored() && b.row.IsStored() {
-		return ownerID(x) == ownerID(y)
+		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
+	}
+	switch namesakes := (roll.Namesakes{Table: k.Table, Column: k.at[fieldNames]}); {
+	case doubt.Namesakes && k.Counting == rules.ByOwner:
+		return a != b && namesakes.AreOneOwner(a.namesake(i), b.namesake(j))
+	case doubt.Namesakes:
+		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
 	}
 	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？", a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
 	if oneNumber {
@@ -210,12 +216,20 @@ func (k *checker) askSamePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	return answer == answerYes
 }
 
-// checkAges rejects the rows of minors. The voting days are not known yet, so ages are computed at the day of the import, and the user
-// is asked about anybody who turns 18 within a year.
+func (d *draft) namesake(owner int) roll.Namesake {
+	return roll.Namesake{Row: d.row, Name: d.line.Owners[owner].Name, Home: addressOf(d.line).String(), Phone: d.line.Contact}
+}
+
+// checkAges leaves out the residents who are minors, and rejects a household that a minor stands for. The voting days are not known yet,
+// so ages are computed at the day of the import, and the user is asked about anybody who turns 18 within a year.
 func (k *checker) checkAges() {
 	for _, d := range k.drafts {
-		if age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); young {
-			k.rejectDraft(d, fieldNames, "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁", k.Day.Long(), age)
+		const minor = "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁"
+		switch age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); {
+		case young && k.Counting == rules.ByResident:
+			d.row.LeaveOut(minor, k.Day.Long(), age)
+		case young:
+			k.rejectDraft(d, fieldNames, minor, k.Day.Long(), age)
 		}
 	}
 }

@@ -55,7 +55,7 @@ func stored(t *testing.T, lines []ballot.Line) []ballot.Line {
 func TestOneHomeWithoutItsStair(t *testing.T) {
 	t.Parallel()
 	home := func(code, stair, floor string) row {
-		return owned(code, "楼栋", "1", "单元", stair, "楼层", floor, "房号", "101", "证件号码", code)
+		return owned(code, "楼栋", "1", "单元", stair, "楼层", floor, "房号", "101", "证件号码", "E"+code)
 	}
 	for name, c := range map[string]struct {
 		rows      []row
@@ -208,12 +208,13 @@ func TestResidents_AreAdultsAndOnce(t *testing.T) {
 		return rows
 	}
 	report := brought(t, rules.ByResident, "no", rows...)
-	assert.Equal(t, []int{4, 5, 6}, bad(report), "18 on the day itself is old enough")
+	assert.Equal(t, []int{4}, bad(report))
+	require.Len(t, report.Left, 2, "children need no correction, and 18 on the day itself is old enough")
 	assert.Contains(t, report.Bad[0].Why, "与第 2 行是同一人")
-	assert.Contains(t, report.Bad[1].Why, "按今天 2027年1月29日")
+	assert.Contains(t, report.Left[0].Why, "按今天 2027年1月29日")
 	require.Len(t, report.Questions, 1)
 	assert.Contains(t, report.Questions[0].Text, "2027年2月28日")
-	assert.Equal(t, []int{4, 5}, bad(brought(t, rules.ByResident, "yes", rows...)), "18 when the vote begins")
+	assert.Len(t, brought(t, rules.ByResident, "yes", rows...).Left, 1, "18 when the vote begins")
 }
 
 // TestHouseholds_AreSpokenForByAdults: a child speaks for no household.

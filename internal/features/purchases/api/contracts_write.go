@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
@@ -313,16 +314,27 @@ func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, e
 	return rest.File("合同节点表.xlsx", rest.XLSX, content), nil
 }
 
-// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores nothing.
-func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
+// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores only the meanings
+// of the columns, once the table is in order: taking the milestones into the form is no request.
+func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
 	form := in.RawBody.Data()
 	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)
 	if err != nil {
 		return nil, err
 	}
-	schedule, err := contracts.ReadSchedule(upload.Name, upload.Content, upload.Answers)
+	who := access.From(ctx)
+	answers, err := table.WithRemembered(ctx, s.TableAnswers, who.Active.Unit, upload.Answers)
 	if err != nil {
 		return nil, err
+	}
+	schedule, err := contracts.ReadSchedule(upload.Name, upload.Content, answers)
+	if err != nil {
+		return nil, err
+	}
+	if schedule.BadRows == 0 && table.CountUnanswered(schedule.Questions) == 0 {
+		if err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(), s.Clock.Now()); err != nil {
+			return nil, err
+		}
 	}
 	err = schedule.OfferCorrections()
 	return rest.Answer(schedule), err

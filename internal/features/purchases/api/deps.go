@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/committee"
 	"gongzhi/internal/features/purchases/contracts"
@@ -36,6 +37,8 @@ type Deps struct {
 	Contracts  contracts.Store
 	Placements placement.Store
 	Outbox     Outbox
+	// TableAnswers remembers what the columns of imported schedules mean.
+	TableAnswers table.Memory
 	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the public pages;
 	// if it is empty, the request's origin is used.
 	Committees committee.Store

@@ -36,6 +36,7 @@ var scheduleSpec = table.Spec{
 		colFen: {Head: "金额", Kind: table.Money, Required: true, Also: []string{"价格", "合价", "小计", "费用", "总价", "付款金额", "支付金额"},
 			Note: "单位元，最多两位小数", Example: "400000.00"},
 		colAdvance: table.YesNo(table.Column{Head: "预付", Also: []string{"预付款", "是否预付"}, Note: "合同约定不经验收先付的填“是”", Example: table.No,
+			Assume: table.No,
 			Labels: map[string]string{table.Yes: "是预付，不经验收", table.No: "不是预付，验收后付"}}, "预付 预付款", "非预付"),
 	},
 }

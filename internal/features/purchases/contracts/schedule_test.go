@@ -24,6 +24,6 @@ func TestReadSchedule(t *testing.T) {
 	require.NoError(t, err)
 	_, err = ReadSchedule("模板.xlsx", empty, nil)
 	require.NotNil(t, procedure.AsError(err), "an empty template has no milestones")
-	_, err = ReadSchedule("节点.csv", []byte("节点,备注\n上半年,无\n"), nil)
+	_, err = ReadSchedule("节点.csv", []byte("节点,完成日期\n上半年,2027-05-31\n"), nil)
 	require.NotNil(t, procedure.AsError(err))
 }

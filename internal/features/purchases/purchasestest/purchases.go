@@ -195,7 +195,8 @@ func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a := w.App
 		safe := bidding.Safe{Store: Store(w), Blobs: a.Blobs, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
-		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Committees: Store(w), Placements: Store(w), Outbox: w.Store,
+		return purchaseapi.New(purchaseapi.Deps{TableAnswers: w.Store,
+			Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Committees: Store(w), Placements: Store(w), Outbox: w.Store,
 			Hooks: map[procedure.Kind]purchasing.Hooks{}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger})
 	})
 }

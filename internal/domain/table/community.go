@@ -1,0 +1,106 @@
+package table
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// communityName finds what may be the name of a community in a text. Its group is all that stands before 社区.
+	communityName = regexp.MustCompile(`([\p{Han}0-9]{2,}?)(?:社区|(?:居委会|居民委员会|村委会)$)`)
+	// anyCommunity is how a text ends that stands before 社区 and names none: 非本社区, 星梧区社区.
+	anyCommunity = regexp.MustCompile(`(本|全|各|该|我|个|的|在|到|外|届|年|年度|参加|其[他它]|所属|城市|街道|..[区县镇])$`)
+	// higherUnits stand before a community's own name.
+	higherUnits = regexp.MustCompile(`^.*(街道|..[区县镇])(..)`)
+	// communityHeading is the heading of a column whose names may lack the word 社区.
+	communityHeading = regexp.MustCompile(`^(所属|所在)?(社区|居委会|村居|村社区?)(名称)?$`)
+	// elsewhereHeading is the heading of a column that may rightly name another community.
+	elsewhereHeading = regexp.MustCompile(`户籍|户口|籍贯|原|工作|服务|迁|备注`)
+)
+
+// namedCommunities returns the names of the communities in a text, without the word 社区.
+func namedCommunities(text string) (names []string) {
+	if !strings.Contains(text, "社区") && !strings.HasSuffix(text, "会") {
+		return nil
+	}
+	for _, m := range communityName.FindAllStringSubmatch(removeSpaces(text), -1) {
+		if !anyCommunity.MatchString(m[1]) && (names == nil || strings.HasSuffix(m[0], "社区")) {
+			names = append(names, higherUnits.ReplaceAllString(m[1], "$2"))
+		}
+	}
+	return names
+}
+
+// communityColumns returns the block's columns of the sheet that say to which community a row belongs.
+func (f *finder) communityColumns(b *block) (columns []int) {
+	for at, h := range b.heads {
+		read := b.isColumnRead(at)
+		switch {
+		case h == nil || elsewhereHeading.MatchString(h.key()):
+		case read && (f.spec.Custom || slices.Contains(b.columns[f.spec.Subject], at)): // the importer's own data
+		case communityHeading.MatchString(h.key()), isMostly(b.lines, at, func(text string) bool { return namedCommunities(text) != nil }):
+			columns = append(columns, at)
+		}
+	}
+	return columns
+}
+
+// communitiesOf returns the communities that a record belongs to: by the given columns, else by its section, else by its sheet.
+func (b *block) communitiesOf(r record, columns []int, ofSheet []string) (names []string) {
+	for _, at := range columns {
+		text := cellAt(r.cells, at).Text
+		names = namedCommunities(text)
+		if names == nil && communityHeading.MatchString(b.head(at).key()) && strings.ContainsFunc(text, isHan) {
+			names = namedCommunities(text + "社区")
+		}
+		if names != nil {
+			return names
+		}
+	}
+	if r.section != nil {
+		names = namedCommunities(r.section.title)
+	}
+	if names == nil {
+		return ofSheet
+	}
+	return names
+}
+
+// askCommunities asks, in one question, about the rows that belong to another community than Spec.Community.
+func (f *finder) askCommunities(all []*block) {
+	if f.spec.Community == "" {
+		return
+	}
+	own := cmp.Or(append(namedCommunities(f.spec.Community), strings.TrimSuffix(f.spec.Community, "社区"))...)
+	others := map[*block]map[int]string{} // by row number
+	for _, b := range all {
+		others[b] = map[int]string{}
+		columns, ofSheet := f.communityColumns(b), namedCommunities(b.sheet)
+		for _, l := range b.above {
+			for _, c := range b.ownCells(l, true) {
+				ofSheet = append(ofSheet, namedCommunities(c.Text)...)
+			}
+		}
+		for _, r := range b.records {
+			names := b.communitiesOf(r, columns, ofSheet)
+			if i := slices.IndexFunc(names, func(name string) bool { return !strings.HasSuffix(name, own) }); i >= 0 {
+				others[b][r.number] = names[i] + "社区"
+			}
+		}
+	}
+	m := newRemark("所在社区", func(b *block, r record) string { return others[b][r.number] })
+	c := collectContents(all, m.title, m.title, m.text)
+	if len(c.values) == 0 {
+		return
+	}
+	v := f.decide(Question{Column: m.title, About: "community\n" + strings.Join(c.values, "\n"),
+		Text:    fmt.Sprintf("这是%s的%s，文件里却写着%s。这些行怎么办？", f.spec.Community, f.spec.Name, c.quote(c.values)),
+		Choices: []Choice{{Value: leaveOut, Label: "是别的社区的，不列入"}, {Value: keep, Label: "照样列入"}}})
+	for _, name := range c.values {
+		m.verdicts[name] = v
+	}
+	addRemark(all, m)
+}

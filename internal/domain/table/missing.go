@@ -1,0 +1,246 @@
+package table
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Absent is the answer, and the Column.Assume, by which a required column with a Waiver stays empty.
+const Absent = "absent"
+
+// sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
+var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
+
+// findMissing finds where the values of each required column come from in the blocks that lack it, and removes the column from their
+// missing ones. A column that has no possible source stays there.
+func (f *finder) findMissing(all []*block) {
+	for i, c := range f.spec.Columns {
+		lacking := slices.DeleteFunc(slices.Clone(all), func(b *block) bool { return !slices.Contains(b.missing, i) })
+		likely := map[*block]string{}
+		for _, b := range lacking {
+			likely[b] = f.likelySource(b, c, all)
+		}
+		for _, b := range lacking {
+			if choices := f.sourceChoices(b, c); len(choices) > 0 {
+				f.applySource(b, i, f.askSource(b, c, choices, all, likely))
+				b.missing = slices.DeleteFunc(b.missing, func(missing int) bool { return missing == i })
+			}
+		}
+	}
+}
+
+// sheetKind is equal for sheets whose names suggest the same value for c.
+func (b *block) sheetKind(c Column) string {
+	if c.Kind != Word {
+		return ""
+	}
+	return sheetSerial.ReplaceAllString(b.sheet, "")
+}
+
+// askSource returns which of choices gives the values of c in b, or "" while that is open. likely has the default for each block.
+// Similar sheets in all share a question.
+func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, likely map[*block]string) string {
+	q := Question{Column: c.Head, About: "missing\n" + b.headingsKey(), Choices: choices, Default: likely[b], accepted: b.columnChoices(nil),
+		Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
+	q.remember = !c.PerSheet || c.Kind != Word // the next file with these headings may be another of the lists
+	if len(b.sections) > 0 {
+		q.About += "\nsections"
+	}
+	ask := func(q Question) string {
+		if strings.HasPrefix(q.Default, byHeading) { // the Grid shows it as the column's meaning
+			return cmp.Or(f.recall(q).Value, q.Default)
+		}
+		answer, answered := f.Ask(q)
+		f.blocked = f.blocked || !answered
+		return answer
+	}
+	others := slices.DeleteFunc(slices.Clone(all), func(o *block) bool { return o.sheet == b.sheet })
+	if len(others) == 0 {
+		return ask(q)
+	}
+	others = slices.DeleteFunc(others, func(o *block) bool { return o.sheetKind(c) != b.sheetKind(c) || o.headingsKey() != b.headingsKey() })
+	if len(others) > 0 {
+		shared := q
+		shared.About += "\nsheets\n" + b.sheetKind(c)
+		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
+		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
+		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[b] }) {
+			shared.Default = separate
+		}
+		if answer := ask(shared); answer != separate {
+			return answer
+		}
+	}
+	b.named = b.named || c.PerSheet && c.Kind == Word
+	q.About += "\nsheet\n" + b.sheet
+	q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
+	return ask(q)
+}
+
+// applySource gives a column of the Spec its values in b, by an answer to askSource.
+func (f *finder) applySource(b *block, column int, answer string) {
+	switch word, fixed := strings.CutPrefix(answer, byWord); {
+	case fixed:
+		b.fixed[column] = word
+	case answer == bySheet:
+		b.fixed[column], b.named = b.sheet, !isAlarming(b.sheet)
+	case answer == byTitle:
+		b.fixed[column] = b.buildingOrGroupInTitle()
+	case answer == bySection:
+		f.readSections(b, column)
+	case strings.HasPrefix(answer, byHeading):
+		b.assignColumn(column, strings.TrimPrefix(answer, byHeading))
+	}
+}
+
+// likelySource returns the answer to askSource that the file itself suggests for c in b, or else that of Column.Assume, or "".
+func (f *finder) likelySource(b *block, c Column, all []*block) string {
+	switch found := b.columnChoices(func(of *contents) bool { return of.suggests(c) }); {
+	case len(found) == 1:
+		return found[0].Value
+	case len(found) > 1:
+		return ""
+	}
+	if c.Kind == Word {
+		if word := f.suggestedWord(b, c); word != "" && len(b.sections) == 0 {
+			return byWord + word
+		}
+	} else if c.PerSheet {
+		unfit := func(s *section) bool { return c.suggestedBy("", s.title) == "" }
+		switch {
+		case len(b.sections) > 0 && !slices.ContainsFunc(b.sections, unfit):
+			return bySection
+		case c.suggestedBy("", b.sheet) != "":
+			return bySheet
+		case c.suggestedBy("", b.buildingOrGroupInTitle()) != "":
+			return byTitle
+		}
+	}
+	switch {
+	case c.Assume == Absent:
+		return Absent
+	case c.Assume == "" || b.contradicts(c):
+		return ""
+	case slices.ContainsFunc(all, func(o *block) bool { return o.sheet != b.sheet && (c.PerSheet || o.sheetKind(c) != b.sheetKind(c)) }):
+		return "" // the sheets may differ in it
+	}
+	return byWord + c.Assume
+}
+
+// suggests reports whether the heading or the values of an unused column suggest that it is the given one.
+func (c *contents) suggests(column Column) bool {
+	switch {
+	case column.Like != nil && column.Like.MatchString(c.key):
+		return true
+	case column.Kind == Word && column.Required:
+		return 2*c.blank < c.rows && c.isMostly(func(v string) bool { return column.suggestedBy(c.key, v) != "" })
+	}
+	return column.Kind == Document && c.kind == Document
+}
+
+// suggestedWord returns the word of c that b's name, a title or the heading of an amount (实测面积) suggests, or "" unless there is one.
+func (f *finder) suggestedWord(b *block, c Column) string {
+	var words []string
+	for _, title := range append(b.titles(), b.sheet) {
+		words = append(words, c.suggestedBy("", bareTitle(title)))
+	}
+	for i, cells := range b.columns {
+		if amount := f.spec.Columns[i]; amount.Kind == Amount && len(cells) > 0 {
+			words = append(words, c.Meaning(amount.withoutUnit(b.title(cells[0]))))
+		}
+	}
+	slices.Sort(words)
+	if words = slices.DeleteFunc(slices.Compact(words), func(w string) bool { return w == "" }); len(words) == 1 {
+		return words[0]
+	}
+	return ""
+}
+
+// contradicts reports whether a title or an unused column of b speaks against c.Assume.
+func (b *block) contradicts(c Column) bool {
+	titles := b.sheet + strings.Join(b.titles(), "")
+	for _, s := range b.sections {
+		if c.PerSheet || !sectionTitle.MatchString(bareTitle(s.title)) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.Words, func(w string) bool { return w != c.Assume && strings.Contains(titles, w) }) ||
+		len(b.columnChoices(func(of *contents) bool { return of.contradicts(c) })) > 0
+}
+
+// sourceChoices returns where the values of an absent column may come from.
+func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
+	if (c.PerSheet || c.Kind == Word) && len(b.sections) > 0 {
+		choices = append(choices, Choice{Value: bySection, Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title))})
+	}
+	if c.PerSheet && c.Kind != Word && b.sheet != "" {
+		choices = append(choices, Choice{Value: bySheet, Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet))})
+	}
+	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
+		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
+	}
+	words := strings.Fields(c.Assume)
+	if c.Kind == Word {
+		words = c.Words
+	}
+	for _, w := range words {
+		choices = append(choices, Choice{Value: byWord + w, Label: "每一行都是“" + w + "”"})
+	}
+	if c.Waiver != "" {
+		choices = append(choices, Choice{Value: Absent, Label: c.Waiver})
+	}
+	choices = append(choices, b.columnChoices(func(of *contents) bool { return of.suitsKind(c.Kind) || of.suggests(c) })...)
+	if len(choices) == 0 {
+		return b.columnChoices(nil)
+	}
+	return choices
+}
+
+// columnChoices returns a choice for each unused column of b that has values and satisfies fits, which may be nil. It omits the columns
+// that the user has said not to import.
+func (b *block) columnChoices(fits func(*contents) bool) (choices []Choice) {
+	for _, at := range b.unused {
+		if sample := b.sample(at); sample != "" && !b.chosen[at] && (fits == nil || fits(b.contentsOf(at))) {
+			choices = append(choices, Choice{Value: byHeading + b.columnKey(at), Label: "是“" + b.title(at) + "”这一列，如 " + sample})
+		}
+	}
+	return choices
+}
+
+// titledPart is a building or a group in a title: 第一居民小组选民登记表.
+var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
+
+// buildingOrGroupInTitle returns the building or residents' group that a title above the headings names, such as 3号楼, or "".
+func (b *block) buildingOrGroupInTitle() string {
+	for _, l := range b.above {
+		if part := titledPart.FindString(lineText(l)); part != "" {
+			return part
+		}
+	}
+	return ""
+}
+
+// negatedText may turn the meaning of a word around.
+var negatedText = regexp.MustCompile(`[不非未无]`)
+
+// dropTopicColumns stops reading a Word column that a title may give if the title does, and the column under its heading says
+// something else throughout: 类别 with 民政事务 and 平安建设 in a list of 协助事项. An answer about one of its values keeps the column.
+func (f *finder) dropTopicColumns(b *block) {
+	for i, c := range f.spec.Columns {
+		if !isRequiredWordColumn(c) || !c.PerSheet || len(b.columns[i]) != 1 || b.chosen[b.columns[i][0]] || f.suggestedWord(b, c) == "" {
+			continue
+		}
+		at := b.columns[i][0]
+		relevant := func(v string) bool {
+			return c.Meaning(v) != "" || isAlarming(v) || negatedText.MatchString(v) || f.Answers[wordQuestion(c, v).id()] != "" ||
+				slices.ContainsFunc(c.Words, func(w string) bool { return strings.Contains(v, w) })
+		}
+		if !slices.ContainsFunc(b.contentsOf(at).values, relevant) {
+			delete(b.columns, i)
+			b.unused, b.missing = append(b.unused, at), append(b.missing, i)
+		}
+	}
+}

@@ -23,8 +23,10 @@ require (
 	github.com/jackc/pgx/v5 v5.12.0 // PostgreSQL
 	github.com/jmoiron/sqlx v1.4.0 // the embedded engine's pool is of this type
 	github.com/klauspost/compress v1.20.5 // gzip for pages and API responses
+	github.com/mozillazg/go-pinyin v0.21.0 // logins from names
 	github.com/pressly/goose/v3 v3.27.1 // numbered migrations, each in a transaction
 	github.com/prometheus/client_golang v1.21.0 // metrics
+	github.com/richardlehane/mscfb v1.0.9 // the container of an .xls file
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
 	github.com/spf13/cobra v1.10.2 // command lines
 	github.com/standard-webhooks/standard-webhooks/libraries v1.3.0 // signs the events of subscriptions and the calls of definitions
@@ -163,7 +165,6 @@ require (
 	github.com/quic-go/quic-go v0.59.1 // indirect
 	github.com/rcrowley/go-metrics v0.0.0-20250401214520-65e299d6c5c9 // indirect
 	github.com/remyoudompheng/bigfft v0.0.0-20230129092748-24d4a6f8daec // indirect
-	github.com/richardlehane/mscfb v1.0.9 // indirect
 	github.com/richardlehane/msoleps v1.0.6 // indirect
 	github.com/robfig/cron v1.2.0 // indirect
 	github.com/robfig/cron/v3 v3.0.1 // indirect

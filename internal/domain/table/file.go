@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/domain/table/xls"
 	"gongzhi/procedure"
 )
 
@@ -34,7 +35,7 @@ func (s Spec) errTooWide() error {
 }
 
 func (s Spec) errUnreadable() error {
-	return s.refuse("unreadable", "文件损坏或者不是 .xlsx 文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
+	return s.refuse("unreadable", "文件损坏或者不是表格文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
 }
 
 // errUnsupported refuses a format that has to be converted. what says what the file is.
@@ -96,11 +97,11 @@ func CheckName(name string) string {
 	if slices.Contains(textExtensions, extension(name)) || slices.Contains(documentExtensions, extension(name)) {
 		return ""
 	}
-	return "只能导入 .xlsx 或 .csv 这样的表格文件。如果它是别的格式的表格，" + saveAs
+	return "只能导入 .xlsx、.xls 或 .csv 这样的表格文件。如果它是别的格式的表格，" + saveAs
 }
 
-// readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file, an unknown extension and binary
-// workbooks. The content decides the format, because programs export web pages and text under the name of a workbook.
+// readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file and an unknown extension.
+// The content decides the format, because programs export web pages and text under the name of a workbook.
 func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes []Note, err error) {
 	if int64(len(content)) > spec.Limits.File {
 		return nil, nil, spec.errTooLarge()
@@ -111,8 +112,8 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 		err = spec.refuse("format", "%s", why)
 	case bytes.HasPrefix(content, []byte("PK\x03\x04")):
 		sheets, notes, err = readWorkbook(content, spec)
-	case isBinaryWorkbook(content):
-		err = refuseBinaryWorkbook(content, spec)
+	case xls.Detect(content):
+		sheets, notes, err = readBinaryWorkbook(content, spec)
 	case xmlSpreadsheetStart.MatchString(head):
 		sheets, notes, err = readXMLSpreadsheet(content, spec)
 	case webArchiveStart.MatchString(head):
@@ -148,29 +149,4 @@ func asciiHead(content []byte) string {
 func isDelimited(content []byte) bool {
 	text, ok := Decode(content)
 	return ok && !strings.Contains(text, "\x00") && strings.ContainsAny(text, "\r\n") && !strings.HasPrefix(text, "<?xml") && !strings.HasPrefix(text, "%PDF")
-}
-
-var (
-	// rawBIFF is the first record of a workbook without a container, as export scripts write it ([MS-XLS] 2.4.21, BOF).
-	rawBIFF = []string{"\x09\x08\x08\x00", "\x09\x08\x10\x00", "\x09\x08\x06\x00", "\x09\x04\x06\x00", "\x09\x02\x06\x00", "\x09\x00\x04\x00"}
-	// encryptedPackage is the name of the stream that holds an .xlsx with a password ([MS-OFFCRYPTO] 2.3.4.4), in UTF-16.
-	encryptedPackage = []byte(strings.Join(strings.Split("EncryptedPackage", ""), "\x00"))
-)
-
-// isBinaryWorkbook reports whether a file is an OLE compound file or bare BIFF: .xls, WPS's .et, or an encrypted .xlsx.
-func isBinaryWorkbook(content []byte) bool {
-	magic := string(content[:min(len(content), 4)])
-	return magic == "\xd0\xcf\x11\xe0" || slices.Contains(rawBIFF, magic)
-}
-
-// refuseBinaryWorkbook returns the error that tells the user to decrypt the file or save it as .xlsx. docs/imports.md gives the reason.
-func refuseBinaryWorkbook(content []byte, spec Spec) error {
-	// In an encrypted .xls the record FilePass follows the first BOF, or the WriteProtect after it ([MS-XLS] 2.1.7.20.3).
-	_, records, _ := bytes.Cut(content, []byte("\x09\x08\x10\x00\x00\x06\x05\x00"))
-	records = bytes.TrimPrefix(records[min(len(records), 12):], []byte("\x86\x00\x00\x00"))
-	if bytes.HasPrefix(records, []byte("\x2f\x00")) || bytes.Contains(content, encryptedPackage) {
-		return spec.refuse("format", "文件是加密的，无法读取。请先打开它并清空密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”；打开时不要密码的，在“审阅”里撤销保护），"+
-			"再点“文件”→“另存为”，存成 .xlsx 后导入")
-	}
-	return spec.errUnsupported("这是旧版 .xls 或 WPS 的 .et 格式，不能直接导入")
 }

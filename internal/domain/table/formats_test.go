@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
@@ -138,15 +139,14 @@ func TestFormatsByContent(t *testing.T) {
 
 func TestFormatsThatAreRefused(t *testing.T) {
 	t.Parallel()
-	const (
-		ole = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-		bof = "\x09\x08\x10\x00\x00\x06\x05\x00____________"
-	)
+	const bof = "\x09\x08\x10\x00\x00\x06\x05\x00____________"
+	locked, err := excelize.Encrypt(make([]byte, 5000), &excelize.Options{Password: "1"})
+	require.NoError(t, err)
 	for what, c := range map[string]struct{ content, code, says string }{
-		"BIFF":            {ole + bof + "\xe1\x00", "format", "旧版 .xls 或 WPS 的 .et 格式，不能直接导入。请用 Excel 或 WPS 打开，点“文件”→“另存为”"},
-		"bare BIFF":       {bof, "format", "旧版 .xls"},
-		"encrypted .xls":  {ole + bof + "\x2f\x00", "format", "清空密码"},
-		"encrypted .xlsx": {ole + string(encryptedPackage), "format", "清空密码"},
+		"Excel 95":        {strings.Replace(bof, "\x06", "\x05", 1), "format", "Excel 95 或者更早的格式，不能直接导入。请用 Excel 或 WPS 打开"},
+		".xls cut off":    {bof, "unreadable", "损坏"},
+		"encrypted .xls":  {bof + "\x2f\x00\x00\x00", "format", "清空密码"},
+		"encrypted .xlsx": {string(locked), "format", "清空密码"},
 		"frames":          {`<html><script>w("<table></table>")</script><frameset><frame src="a.files/sheet001.htm"></frameset></html>`, "format", "同名文件夹"},
 		"web archive":     {"MIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\r\n<table>", "format", "单个文件网页"},
 		"sign-in page":    {"<!DOCTYPE html><p>请登录", "format", "没有表格"},

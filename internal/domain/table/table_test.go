@@ -120,8 +120,8 @@ func TestRefusals(t *testing.T) {
 		"one is missing":  {"a.csv", "楼栋,用途,业主姓名\n1,住宅,甲\n", "roll.columns", "缺少必需的列：建筑面积（平方米）。第 1 行是表头：“楼栋”"},
 		"nothing in it":   {"a.csv", "\n", "roll.empty", "没有清册内容"},
 		"an open quote":   {"a.csv", clean + "\"1,103\n", "roll.unreadable", "第 4 行的引号"},
-		"an old workbook": {"a.xlsx", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "roll.format", "旧版 .xls"},
-		"no table":        {"a.pdf", "%PDF", "roll.format", ".xlsx 或 .csv"},
+		"an old workbook": {"a.xlsx", "\x09\x00\x04\x00\x02\x00\x10\x00", "roll.format", "Excel 95"},
+		"no table":        {"a.pdf", "%PDF", "roll.format", ".xls 或 .csv"},
 	} {
 		_, err := table.Read(c.file, []byte(c.text), homes, nil)
 		var refusal *procedure.Error

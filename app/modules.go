@@ -127,7 +127,7 @@ func (c *services) assemble(list []feature) error {
 			Topics: topicsOf(c.features)}).Module(),
 		admin.New(admin.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
-			Outbox: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
+			Outbox: s, Tables: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock}).Module(),
 		messages,

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
@@ -30,6 +31,7 @@ type Deps struct {
 	Proposals Proposals
 	Rules     Rules
 	Outbox    Outbox
+	Tables    table.Memory
 	Channels  []notify.Channel // the external notification channels that are configured; may be empty
 	PublicURL string           // may be empty
 	Clock     clock.Clock

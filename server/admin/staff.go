@@ -100,6 +100,10 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			return nil, err
 		}
 	}
+	session := access.From(ctx)
+	if err := s.Tables.SaveTableAnswers(ctx, session.Actor().Unit, v.Remembered(), session.Actor().Title(), s.Clock.Now()); err != nil {
+		return nil, err
+	}
 	passwords, err := FirstPasswords(&change)
 	if err != nil {
 		return nil, err
@@ -154,6 +158,10 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		return v, change, err
 	}
 	answers, err := rest.ParseAnswers(form.Answers)
+	if err != nil {
+		return v, change, err
+	}
+	answers, err = table.WithRemembered(ctx, s.Tables, access.From(ctx).Actor().Unit, answers)
 	if err != nil {
 		return v, change, err
 	}

@@ -1,6 +1,7 @@
 package admin_test
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"testing"
@@ -35,6 +36,21 @@ func TestStaffFromATable(t *testing.T) {
 
 	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint), 409, "staff.moved")
 	require.Equal(t, 2, servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile)).Same)
+}
+
+func TestStaffFromATableWithoutCodesAndLogins(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	administrator := w.As("admin")
+	const file = "街道,社区,姓名,担任,职务\n枫桥街道,银杏社区,林杏,书记、主任,正科\n"
+	columns := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file)).Grid.Sheets[0].Columns
+	answers := fmt.Sprintf(`{%q:"岗位",%q:"none"}`, columns[3].ID, columns[4].ID)
+	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file, "answers", answers))
+	done := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff", file, "answers", answers, "fingerprint", seen.Fingerprint))
+	require.Equal(t, 200, w.Client().Do(http.MethodPost, "/session", map[string]string{"login": "linxing", "password": done.People[0].Password}).Code)
+
+	again := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file))
+	require.Equal(t, []int{0, 0, 2}, []int{len(again.Units), len(again.People), again.Same}, "the columns are remembered, and the person is found")
 }
 
 func TestHandover(t *testing.T) {

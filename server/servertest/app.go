@@ -147,7 +147,7 @@ func (w *World) assemble(c Config) {
 	a.CaseAPI = caseapi.New(caseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Audit: f, Retention: f, Lists: f, Templates: f,
 		ArchiveKeys: archiveKeys, Forecaster: foreseeing{}, PublicURL: c.PublicURL, Proxies: proxies, Clock: k, Logger: log})
 	a.Admin = admin.New(admin.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, People: f, Audit: f, Proposals: f, Rules: f, Clock: k, Logger: log,
-		Outbox: w.Store, PublicURL: c.PublicURL})
+		Outbox: w.Store, Tables: w.Store, PublicURL: c.PublicURL})
 	a.Ops = opsapi.New(opsapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Incidents: f, Views: f, Proposals: f, Batches: f,
 		Deliveries: f, Sweeper: &w.Inspector, Inspector: &w.Inspector, Starter: &w.Inspector, Vitals: &w.Vitals, Version: c.Version,
 		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: unnamed, Clock: k, Logger: log})

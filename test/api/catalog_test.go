@@ -1,7 +1,6 @@
 package api
 
 import (
-	"encoding/json"
 	"net/http"
 	"slices"
 	"testing"
@@ -61,22 +60,15 @@ func TestFirstDay(t *testing.T) {
 		fields["fingerprint"] = r.Fingerprint
 		return r
 	}
-	asked := check()
-	require.Empty(t, asked.Bad)
-	require.Empty(t, asked.Notes, "the sheet of instructions is no fault")
-	servertest.RefusedWith(t, administrator.Roll("/staff", "人员.xlsx", file, fields), 422, "staff.bad_lines")
-	answers := map[string]string{}
-	var suggested []string
-	for _, q := range asked.Questions {
-		require.Empty(t, q.Answer, "a suggestion is no answer")
-		answers[q.ID], suggested = q.Choices[0].Value, append(suggested, q.Choices[0].Value)
-	}
-	require.Equal(t, []string{"same", "same", "new:unit.reader", "new:assistant"}, suggested)
-	raw, err := json.Marshal(answers)
-	require.NoError(t, err)
-	fields["answers"] = string(raw)
-
 	seen := check()
+	require.Empty(t, seen.Bad)
+	require.Empty(t, seen.Questions)
+	require.Empty(t, seen.Notes, "the sheet of instructions is no fault")
+	var assumed []string
+	for _, q := range seen.Assumed {
+		assumed = append(assumed, q.Answer)
+	}
+	require.Equal(t, []string{"same", "same", "new:unit.reader", "new:assistant"}, assumed)
 	require.Equal(t, []int{160, 614, 2, 1}, []int{len(seen.Units), seen.Added, len(seen.Custom), len(seen.Misplaced)})
 	require.Contains(t, seen.Misplaced[0].Why, "只在街道里找法律顾问")
 	done := administrator.Roll("/staff", "人员.xlsx", file, fields)
@@ -93,7 +85,7 @@ func TestFirstDay(t *testing.T) {
 	require.EqualValues(t, "purchase", blocked[0].Kind)
 
 	again := check()
-	require.Equal(t, []int{2, 0, 614}, []int{len(again.Questions), again.Added, again.Same}, "the titles are known now; only the namesakes are asked about")
+	require.Equal(t, []int{2, 0, 614}, []int{len(again.Assumed), again.Added, again.Same}, "the titles are known now; only the namesakes are assumed")
 }
 
 func missing(needs []vacancy.PostNeed) (texts []string) {

@@ -55,7 +55,7 @@ func TestFiles(t *testing.T) {
 		"p11a-voters.xlsx":     {total: "3 voters in 1 groups", bad: []int{2}},
 		"p11b-voters.xlsx":     {total: "4 voters in 1 groups"},
 		"p11c-delegates.xlsx":  {total: "3 voters in 1 groups", bad: []int{3}},
-		"p11d-staff.xlsx":      {answers: "none", bad: []int{3}},
+		"p11d-staff.xlsx":      {}, // both posts are vacant
 		"p12a-voters.xlsx":     {total: "4 voters in 1 groups"},
 		"p12b-voters.xlsx":     {total: "4 voters in 1 groups"},
 		"p13a-owners.xlsx":     {total: four},

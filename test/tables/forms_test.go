@@ -182,7 +182,7 @@ var forms = map[string]form{
 	"a remark without brackets":       {applies: ofPeople, make: named("林二已故"), answers: []string{"fix"}, want: rejected},
 	"a description for a name":        {applies: ofPeople, make: named("常年在外"), answers: []string{"none"}, want: leftOut},
 	"an unknown text for a name":      {applies: ofPeople, make: named("问过三次"), answers: []string{"fix"}, want: rejected},
-	"a placeholder for a name":        {applies: ofPeople, make: named("待定"), want: rejected},
+	"a placeholder for a name":        {applies: ofPeople, make: named("不详"), want: rejected},
 	"two names with one number":       {applies: ofPeople, make: named("林二、郑五"), want: rejected},
 	"a wrong check digit":             {applies: hasDocument, make: mistyped, answers: []string{"fix"}, want: rejected},
 	"a month of birth": {applies: hasDocument, make: func(t *testing.T, _ importer, g grid) file {

@@ -181,10 +181,8 @@ describe("a district at work", () => {
 
   visit("lets an administrator bring a community with its people from a table", async (page, wide) => {
     const [name, code] = wide ? ["银杏", "0104"] : ["香樟", "0105"];
-    const table = `单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n${name}社区,${code},社区,梧桐里街道,示例-林${name},sq${code}.lin,社区主任\n`;
+    const table = `单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n${name}社区,${code},社区,梧桐里街道,示例-林${name},sq${code}.lin,居委会主任\n`;
     await enter(page, "admin.shui", "/admin/staff");
-    await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table.replace("社区主任", "主任")));
-    await page.getByText(/没有「主任」这种岗位.*建议：就是内置岗位「社区主任」/).waitFor();
     await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table));
     await page.getByText("将增加 1 个单位、1 个账号、1 个岗位。").waitFor();
     await seen(page, "district-staff");

@@ -28,7 +28,7 @@ func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
 	d, passwords, yes := database{known: url}, "", false
 	answers := map[string]int{}
-	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
 			if err != nil {
@@ -92,7 +92,7 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 		fmt.Fprintf(out, "请留意 %s：%s\n", m.At(), m.Why)
 	}
 	for _, c := range r.Custom {
-		fmt.Fprintf(out, "  新设岗位 %s\n", c.Title)
+		fmt.Fprintf(out, "  新设岗位 %s\n", staff.DescribePost(c.Appoint(record.Post{})))
 	}
 	for _, u := range r.Units {
 		fmt.Fprintf(out, "  单位 %s %s，上级 %s\n", u.Code, u.Name, u.Parent)

@@ -14,7 +14,7 @@ func TestADistrictIsJoined(t *testing.T) {
 	_, run := installation(t)
 	dir := t.TempDir()
 	const people = "人员表\n单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n星梧区,XW,区,云汀市,,,\n梧桐里街道,XW-01,街道,星梧区,,,\n银杏社区,0104,社区,梧桐里街道,示例-林杏,lin,社区主任\n"
-	for name, text := range map[string]string{"good.csv": people, "bad.csv": strings.Replace(people, "社区主任", "主任", 1)} {
+	for name, text := range map[string]string{"good.csv": people, "bad.csv": people + "枫桥街道,,,,,,\n石门镇,,,,,,\n香樟社区,,,,,,\n"} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	all := ""
@@ -22,7 +22,7 @@ func TestADistrictIsJoined(t *testing.T) {
 		{"migrate", "", ""},
 		{"unit add YT 云汀市 city", "", ""},
 		{"staff table ~/empty.xlsx", "已写入", ""},
-		{"staff import ~/bad.csv --yes --passwords ~/first", "没有「主任」这种岗位", "--answer"},
+		{"staff import ~/bad.csv --yes --passwords ~/first", "属于哪个街道", "--answer"},
 		{"staff import ~/good.csv", "第 2 行：是表头", ""},
 		{"staff import ~/good.csv", "还没有保存", ""},
 		{"staff import ~/good.csv --yes", "", "--passwords"},

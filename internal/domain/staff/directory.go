@@ -54,7 +54,7 @@ type entry struct {
 
 type directory struct {
 	known          Known
-	districts      []string                 // the folded names of the districts in Known.Area
+	districts      districtNames
 	units          map[string][]record.Unit // governed and in use, by unitKey
 	users          map[string][]record.User // governed, by folded name
 	loginByAccount map[string]string        // logins, by workplace account in lower case
@@ -112,14 +112,10 @@ func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 
 func indexKnownStaff(known Known) *directory {
 	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, loginByAccount: map[string]string{}, newLogins: map[string]bool{}}
-	for _, u := range known.Units {
-		if u.Level == procedure.District && strings.HasPrefix(u.Path, known.Area) {
-			d.districts = append(d.districts, identity.FoldName(u.Name))
-		}
-	}
+	d.districts = listDistrictNames(known)
 	for _, u := range known.Units {
 		if !u.Disabled && u.MergedInto == "" && strings.HasPrefix(u.Path, known.Area) {
-			for _, name := range slices.Compact([]string{d.unitKey(u.Name), d.unitKey(u.Plain().Name)}) {
+			for _, name := range slices.Compact([]string{d.districts.unitKey(u.Name), d.districts.unitKey(u.Plain().Name)}) {
 				d.units[name] = append(d.units[name], u)
 			}
 		}
@@ -134,22 +130,6 @@ func indexKnownStaff(known Known) *directory {
 		}
 	}
 	return d
-}
-
-// unitKey returns a name for matching, without office suffix and district prefix: 梧桐里街道办事处 is 梧桐里街道, 溪湾区财政局 is 财政局.
-func (d *directory) unitKey(name string) string {
-	name = identity.FoldName(name)
-	for _, ending := range []string{"办事处", "人民政府", "居民委员会", "居委会"} {
-		if short := strings.TrimSuffix(name, ending); endsWith(short, "街道", "镇", "乡", "社区") {
-			name = short
-		}
-	}
-	for _, district := range d.districts {
-		if own, found := strings.CutPrefix(name, district); found && own != "" {
-			return strings.TrimPrefix(own, "区")
-		}
-	}
-	return strings.TrimPrefix(name, "区")
 }
 
 // mergeByAccount returns one entry for each workplace account, with all of that person's departments, the main one first.
@@ -195,10 +175,11 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 // the same name.
 func (d *directory) unitOf(path []string) (record.Unit, bool) {
 	for i, name := range slices.Backward(path) {
-		found := d.units[d.unitKey(name)]
+		found := d.units[d.districts.unitKey(name)]
 		// The nearest department above that is a street must be the unit's street.
 		for _, above := range slices.Backward(path[:i]) {
-			if streets := d.units[d.unitKey(above)]; len(streets) == 1 && streets[0].Level == procedure.Street || endsWith(d.unitKey(above), "街道", "镇", "乡") {
+			key := d.districts.unitKey(above)
+			if streets := d.units[key]; len(streets) == 1 && streets[0].Level == procedure.Street || endsWith(key, "街道", "镇", "乡") {
 				found = slices.DeleteFunc(slices.Clone(found), func(u record.Unit) bool {
 					return !slices.ContainsFunc(streets, func(s record.Unit) bool { return s.Code == u.Parent })
 				})

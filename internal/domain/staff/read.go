@@ -3,7 +3,6 @@ package staff
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -26,10 +25,19 @@ type Report struct {
 }
 
 type reader struct {
-	known    Known
-	table    *table.Table
-	byName   map[string][]record.Unit // those that are governed
-	meanings map[string]string        // the answers about unknown titles, by title
+	known  Known // with what the table adds
+	before Known // without it
+	table  *table.Table
+
+	districts districtNames
+	byName    map[string][]record.Unit // the governed units, by folded name
+	byKey     map[string][]record.Unit // the same, by unitKey
+	written   map[cellValue]bool       // the codes and logins that the table has, which derived ones must avoid
+
+	loginsByName map[string][]string // of governed accounts, by folded name
+	phonesByName map[string][]string // that the table has, by folded name
+	rowPhones    map[string]string   // that the rows so far give, by login
+	rowUnits     map[personUnit]bool
 
 	mentions   map[personColumn]mention
 	phones     map[string]record.User // the first to whom the table gives each
@@ -39,9 +47,19 @@ type reader struct {
 	Report
 }
 
+// cellValue is a text in lower case that a column has.
+type cellValue struct {
+	column int
+	text   string
+}
+
+// placedRow is a row with what is known of it so far.
 type placedRow struct {
 	*table.Row
-	unit record.Unit
+	place
+	unit   record.Unit
+	user   string // login
+	titles []*title
 }
 
 // Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores nothing.
@@ -51,134 +69,132 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 	if err != nil {
 		return Report{}, err
 	}
-	known.Units, known.Users, known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
-	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[personColumn]mention{}, phones: map[string]record.User{},
-		workplaces: map[string]string{}}
-	for login, c := range known.Contacts {
-		r.workplaces[strings.ToLower(c.Workplace)] = login
-	}
+	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
-	r.addUnits(rows)
-	var placed []placedRow
-	for _, row := range rows {
-		if len(placed) > 0 && !r.askAmbiguousUnit(row, placed[len(placed)-1]) {
-			continue
-		}
-		if unit, found := r.findUnit(row); found {
-			placed = append(placed, placedRow{row, unit})
-		}
+	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool { return !r.findOrAddPerson(row) })
+	r.interpretTitles(people)
+	for _, row := range people {
+		r.readPosts(row)
+		r.readContact(row.Row, r.known.Users[row.user])
 	}
-	r.askTitles(placed)
-	for _, row := range placed {
-		r.readPerson(row.Row, row.unit)
+	if !t.Has[personName] && len(rows) > 0 {
+		t.Note("", 0, "没有“姓名”一列，只建单位。要建账号的，请一人写一行")
 	}
 	r.Summary = t.Summary()
 	return r.Report, nil
 }
 
+// newReader indexes what is known, and the codes, logins and phones of the table.
+func newReader(t *table.Table, known Known) *reader {
+	r := &reader{known: known, before: known, table: t, districts: listDistrictNames(known),
+		byName: map[string][]record.Unit{}, byKey: map[string][]record.Unit{}, written: map[cellValue]bool{},
+		loginsByName: map[string][]string{}, phonesByName: map[string][]string{}, rowPhones: map[string]string{}, rowUnits: map[personUnit]bool{},
+		mentions: map[personColumn]mention{}, phones: map[string]record.User{}, workplaces: map[string]string{}}
+	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
+	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
+		r.indexGovernedUnit(known.Units[code])
+	}
+	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
+		if name := identity.FoldName(known.Users[login].Name); known.Own[login] {
+			r.loginsByName[name] = append(r.loginsByName[name], login)
+		}
+	}
+	for login, c := range known.Contacts {
+		r.workplaces[strings.ToLower(c.Workplace)] = login
+	}
+	for _, row := range t.Rows {
+		for _, column := range []int{unitCode, personLogin} {
+			r.written[cellValue{column, strings.ToLower(codeText(row.Cells[column]))}] = true
+		}
+		name := identity.FoldName(row.Text(personName))
+		r.phonesByName[name] = append(r.phonesByName[name], firstMobile(row))
+	}
+	return r
+}
+
 // codeText returns a cell as a code: full-width characters are folded, and a trailing .0 is removed.
 func codeText(c table.Cell) string { return width.Fold.String(c.Whole()) }
 
-var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)
-
-// readPerson validates a row's name and login, and adds its new account, posts and contact changes to the report.
-func (r *reader) readPerson(row *table.Row, unit record.Unit) {
-	name, login, roles := row.Cells[personName].Text, strings.ToLower(codeText(row.Cells[personLogin])), identity.Parts(row.Cells[postRoles].Text)
-	u, there := r.known.Users[login]
-	switch {
-	case name == "" && login == "" && len(roles) == 0:
-	case name == "":
-		row.Reject(personName, "请写姓名")
-	case !loginPattern.MatchString(login):
-		row.Reject(personLogin, "请写账号：2 至 64 个字母、数字、点或者短横")
-	case there && !r.known.Own[login]:
-		row.Reject(personLogin, "这个账号已被使用，请换一个")
-	case there && !identity.SameName(u.Name, name):
-		row.Reject(personLogin, "这个账号是%s的", u.Name)
-	case u.Disabled:
-		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
-	case len(roles) == 0 && (!there || !r.onlyContacts && !hasContact(row)):
-		row.Reject(postRoles, "请写岗位")
-	default:
-		if !there {
-			u = record.User{ID: login, Name: name, PasswordGiven: true}
-			r.Users, r.known.Own[login] = append(r.Users, u), true
-		}
-		r.readPosts(row, unit, u, roles)
-		r.readContact(row, u)
-	}
+// givenAnswer returns the answer that came with the file for q, or "", without asking q.
+func (r *reader) givenAnswer(q table.Question) string {
+	q.Default = ""
+	answer, _ := (&table.Interview{Answers: r.table.Answers}).Ask(q)
+	return answer
 }
 
-// readPosts adds the posts that the job titles give u in unit to the report and to r.known, or counts them in r.Same if u has them. It
-// lists posts at a wrong level in r.Misplaced, and rejects the row for an invalid term or title, or a separated role (三员).
-func (r *reader) readPosts(row *table.Row, unit record.Unit, u record.User, titles []string) {
-	splitTerm(row)
-	from, to := cmp.Or(r.readTermDay(row, postFrom), r.known.Today), r.readTermDay(row, postTo)
+// askAbout asks q, which concerns rows, and returns its answer or "". With a Default, the rows are doubtful until the user has answered.
+func (r *reader) askAbout(rows []*placedRow, q table.Question) (answer string) {
+	for _, row := range rows {
+		answer, _ = r.table.AskAbout(row.Row, q)
+	}
+	return answer
+}
+
+// readPosts adds the posts that a row's job titles give to the report and to r.known, or counts them in r.Same if the person has them. It
+// lists posts at a wrong level in r.Misplaced, and rejects the row for an invalid term or title.
+func (r *reader) readPosts(row *placedRow) {
+	splitTerm(row.Row)
+	from, to := cmp.Or(r.readTermDay(row.Row, postFrom), r.known.Today), r.readTermDay(row.Row, postTo)
 	if to != "" && to < max(from, r.known.Today) {
 		row.Reject(postTo, "早于任职日期，或者已经过去")
 	}
-	for _, title := range titles {
-		rows, why := r.postsForTitle(title, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
+	u, unit := r.known.Users[row.user], row.unit
+	isHeld := func(p record.Post) bool {
+		return p.Unit == unit.Code && (p.To == "" || p.To >= max(from, r.known.Today))
+	}
+	for _, t := range row.titles {
+		if t.isGuess && slices.ContainsFunc(r.before.Users[u.ID].Posts, isHeld) {
+			r.Same++ // the administrator has chosen a post for this title before
+			row.Result = append(row.Result, "已有岗位，不另加"+t.text)
+			continue
+		}
+		rows, why := r.postsForTitle(t, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
 		switch {
 		case why != "":
 			row.Reject(postRoles, "%s", why)
 		case len(rows) == 0:
-		case slices.ContainsFunc(u.Posts, func(p record.Post) bool {
-			return p.Unit == unit.Code && p.Role == rows[0].Role && p.Custom == rows[0].Custom && (p.To == "" || p.To >= max(from, r.known.Today))
-		}):
+		case slices.ContainsFunc(u.Posts, func(p record.Post) bool { return isHeld(p) && p.Role == rows[0].Role && p.Custom == rows[0].Custom }):
 			r.Same++
+			row.Result = append(row.Result, DescribePost(rows)+"，已有")
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
 		default:
 			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
 			r.Added++
-			for _, p := range rows {
-				if why := vacancy.WhyMisplaced(p.Role, unit); why != "" {
-					r.Misplaced = append(r.Misplaced, table.BadLine{Sheet: row.Sheet, Row: row.Number, Column: r.table.Head(postRoles), Value: table.Shorten(title), Why: why})
-				}
-			}
+			row.Result = append(row.Result, DescribePost(rows))
+			r.listMisplaced(row, t, rows)
 		}
 	}
+	account := "新账号 "
+	if _, isOld := r.before.Users[u.ID]; isOld {
+		account = "已有账号 "
+	}
+	row.Result = append(row.Result, account+u.ID)
 	r.known.Users[u.ID] = u
 }
 
-// termPattern has two days or months in one text: 2026.1-2027.12.
-var termPattern = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
-
-// splitTerm moves a term of office written in one cell, such as 2026.1-2027.12, into the row's from and to cells. It rejects an
-// unreadable term.
-func splitTerm(row *table.Row) {
-	text := row.Text(postTerm)
-	switch m := termPattern.FindStringSubmatch(text); {
-	case text == "" || text == "长期" || row.Text(postTo) != "":
-	case m == nil:
-		row.Reject(postTerm, "看不出起止，请写成 2026-09-01至2031-08-31")
-	default:
-		row.Cells[postFrom], row.Cells[postTo], row.Cells[postTerm] = table.Cell{Text: m[1]}, table.Cell{Text: m[2]}, table.Cell{}
+// DescribePost returns the name of an appointment, given as one post for each role. That of a custom post is followed by its duties.
+func DescribePost(posts []record.Post) string {
+	if posts[0].Custom == "" {
+		return posts[0].RoleName
 	}
+	var duties []string
+	for _, p := range posts {
+		if p.Role != procedure.Member && !p.Role.Own() {
+			duties = append(duties, p.Role.Title())
+		}
+	}
+	return posts[0].RoleName + "（" + cmp.Or(strings.Join(duties, "、"), "不带职责") + "）"
 }
 
-// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if the cell is empty or open-ended. A month means its
-// first day in the start column and its last day in the end column. An unreadable cell rejects the row and gives "".
-func (r *reader) readTermDay(row *table.Row, column int) string {
-	if text := row.Cells[column].Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
-		return ""
+// listMisplaced adds to r.Misplaced those of a title's posts that no procedure looks for in the row's unit.
+func (r *reader) listMisplaced(row *placedRow, t *title, posts []record.Post) {
+	for _, p := range posts {
+		if why := vacancy.WhyMisplaced(p.Role, row.unit); why != "" {
+			row.Doubt(postRoles, "%s", why)
+			r.Misplaced = append(r.Misplaced,
+				table.BadLine{Sheet: row.Sheet, Row: row.Number, Column: r.table.Head(postRoles), Value: table.Shorten(t.text), Why: why})
+		}
 	}
-	day, last, why := row.Cells[column].Span()
-	if cell := row.Cells[column]; !cell.Number && strings.HasSuffix(cell.Text, ".1") && why == "" && day != last {
-		last = day.AddMonths(1).AddDays(-1) // as a text it has lost no zero
-	}
-	if why == "" && day.AddMonths(1).Before(last) {
-		why = "看不出是哪个月，请写成 2026-03-02"
-	}
-	if why != "" {
-		row.Reject(column, "%s", why)
-		return ""
-	}
-	if column == postTo {
-		day = last
-	}
-	row.Cells[column] = table.Cell{Text: day.String()}
-	return day.String()
 }

@@ -3,6 +3,7 @@
 package staff
 
 import (
+	"regexp"
 	"strings"
 	"unicode/utf16"
 
@@ -19,6 +20,10 @@ const (
 	unitCode
 	unitLevel
 	unitParent
+	unitStreet
+	unitCommunity
+	unitDivision
+	unitOffice
 	personName
 	personLogin
 	postRoles
@@ -31,28 +36,44 @@ const (
 )
 
 func staffTableSpec() table.Spec {
-	return table.Spec{Name: "人员表", Code: "staff", Subject: personName, Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
-		unitName: {Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "部门"}, Kind: table.Label, Max: 80, Required: true, PerSheet: true, Sparse: true,
-			Note: "一行写一个人的岗位；只建单位的，姓名以后的各栏空着。", Example: "银杏社区"},
-		unitCode: {Head: "单位代码", Also: []string{"单位编码", "机构代码"}, Max: 80, Note: "新单位要写，写一次就够：字母、数字和短横。", Example: "0104"},
-		unitLevel: {Head: "单位层级", Also: []string{"层级", "单位类型", "单位类别"}, Kind: table.Word, Words: []string{"区", "区级部门", "街道", "社区"},
-			Means: table.Synonyms(map[string]string{"区": "县", "区级部门": "部门", "街道": "镇"}), Note: "新单位要写。", Example: "社区"},
-		unitParent:  {Head: "上级单位", Also: []string{"上级", "所属街道"}, Kind: table.Label, Max: 80, Note: "新单位要写：名称或者代码，可以是这张表里的新单位。", Example: "梧桐里街道"},
-		personName:  {Head: "姓名", Also: []string{"人员姓名", "名字"}, Kind: table.Name, Max: 50, Note: "已有账号的，要和账号上的一样。", Example: "示例-林杏"},
-		personLogin: {Head: "账号", Also: []string{"帐号", "登录名", "用户名"}, Max: 80, Note: "小写字母、数字、点和短横。初始密码由系统生成。", Example: "sq0104.lin"},
-		postRoles: {Head: "岗位", Also: []string{"角色", "岗位名称", "职务"}, Kind: table.Label, Several: true, Max: 80, Example: "社区主任",
-			Note: "一人几个岗位的，分几行写。列出的以外的岗位照实写，导入时会问它承担什么职责。系统管理、运行监控、审计不能导入。"},
-		postFrom: {Head: "任职日期", Also: []string{"任期开始", "开始日期", "任职时间", "任期起"}, Kind: table.Day, Note: "不写就是今天。", Example: "2026-09-01"},
-		postTo:   {Head: "任期至", Also: []string{"任期结束", "结束日期", "任期截止", "任期止"}, Kind: table.Day, Note: "不写就是长期。", Example: "2031-08-31"},
-		postTerm: {Head: "任期", Also: []string{"任职起止", "任职起止时间", "起止时间", "任期起止"}, Units: []string{"年"}, Kind: table.Day, Extra: true},
-		personPhone: {Head: HeadPhone, Also: []string{"手机号", "手机号码", "联系电话", "电话", "电话号码", "联系方式", "移动电话", "联系手机"}, Kind: table.Phone, Max: 80,
-			Note: "收短信提醒用。一个人写一次就够；空着的不改原来的。", Example: "13800000000"},
-		personMail: {Head: HeadMail, Also: []string{"电子邮箱", "电子邮件", "邮件", "邮件地址", "邮箱地址", "工作邮箱", "企业邮箱", "Email", "E-mail"}, Kind: table.Label, Max: 254,
-			Note: "收邮件提醒用。", Example: "lin@example.cn"},
-		personWorkplace: {Head: HeadWorkplace, Max: 80, Example: "LinXing",
-			Also: []string{"企业微信账号", "企业微信帐号", "企业微信", "企微账号", "政务微信账号", "钉钉账号", "钉钉帐号", "钉钉", "UserID", "员工UserID", "钉钉UserID", "企业微信UserID"},
-			Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。"},
-	}}
+	return table.Spec{Name: "人员表", Code: "staff", Subject: personName, ResultHead: "导入后的岗位", IsPartTitle: isPartTitle,
+		Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
+			unitName: {Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "所属单位", "任职单位", "机构", "机构名称"}, Kind: table.Label, Max: 80,
+				Required: true, Instead: []string{"街道", "社区", "部门", "科室"}, PerSheet: true, Sparse: true,
+				Guess: guessUnit, Assume: table.Absent, Waiver: "看表的标题",
+				Note: "一行写一个人；只建单位的，姓名以后的各栏空着。", Example: "银杏社区"},
+			unitCode: {Head: "单位代码", Also: []string{"单位编码", "机构代码"}, Max: 80, Note: "不写就自动编。字母、数字和短横，写一次就够。", Example: "0104"},
+			unitLevel: {Head: "单位层级", Also: []string{"层级", "单位类型", "单位类别"}, Kind: table.Word, Words: []string{"区", "区级部门", "街道", "社区"},
+				Means: table.Synonyms(map[string]string{"区": "县", "区级部门": "部门 区直部门 区直单位 区直机关", "街道": "镇 乡 乡镇 镇街 街道办事处", "社区": "村 行政村 村居"}),
+				Note:  "从名称看不出的才要写。", Example: "社区"},
+			unitParent: {Head: "上级单位", Also: []string{"上级", "所属街道"}, Kind: table.Label, Max: 80, Note: "新社区写它的街道。", Example: "梧桐里街道"},
+			unitStreet: {Head: "街道", Kind: table.Label, Max: 80, Extra: true, Also: []string{"街道名称", "所在街道", "乡镇", "镇街", "街镇", "镇", "镇街道", "街道镇",
+				"乡镇街道", "街道乡镇", "所属乡镇", "所属镇街", "所属乡镇街道", "乡镇名称", "镇街名称", "乡镇街道名称", "街道办事处"}},
+			unitCommunity: {Head: "社区", Kind: table.Label, Max: 80, Extra: true, Also: []string{"社区名称", "所在社区", "所属社区", "工作社区", "任职社区", "村", "村名",
+				"村居", "村社", "村社区", "社区村", "村居名称", "村社区名称", "社区村名称", "所在村社区", "所属村社区", "居委会", "居委会名称", "街道社区", "社区科室", "科室社区"}},
+			unitDivision: {Head: "部门", Also: []string{"部门名称", "所在部门", "所属部门", "主部门", "1级部门", "一级部门"}, Kind: table.Label, Max: 200, Extra: true},
+			unitOffice: {Head: "科室", Also: []string{"科室名称", "所在科室", "所属科室", "股室", "处室", "内设机构"}, Kind: table.Label, Max: 80, Extra: true,
+				Several: true, More: []string{"2级部门", "3级部门", "4级部门", "二级部门", "三级部门", "四级部门"}},
+			personName: {Head: "姓名", Also: []string{"人员姓名", "名字", "员工姓名", "工作人员"}, Kind: table.Name, Max: 50, Means: readVacancy,
+				Like: regexp.MustCompile(`.姓名$|^(网格员|联络员|联系人)$`),
+				Note: "已有账号的，要和账号上的一样。", Example: "示例-林杏"},
+			personLogin: {Head: "账号", Also: []string{"帐号", "登录名", "用户名", "登录账号"}, Max: 80,
+				Note: "不写就用姓名的拼音。小写字母、数字、点和短横。初始密码由系统生成。", Example: "sq0104.lin"},
+			postRoles: {Head: "岗位", Also: []string{"角色", "岗位名称", "职务", "职位", "现任职务", "担任职务", "现职务", "职务岗位", "岗位职务", "职务职级"},
+				More: []string{"党内职务", "党组织职务", "行政职务", "居委会职务", "村委会职务", "居委职务", "社区职务", "兼任职务", "两委职务"},
+				Kind: table.Label, Several: true, Max: 80, Example: "社区主任",
+				Note: "照平时的叫法写，几个岗位用顿号隔开。系统管理、运行监控、审计不能导入。"},
+			postFrom: {Head: "任职日期", Also: []string{"任期开始", "开始日期", "任职时间", "任期起"}, Kind: table.Day, Note: "不写就是今天。", Example: "2026-09-01"},
+			postTo:   {Head: "任期至", Also: []string{"任期结束", "结束日期", "任期截止", "任期止"}, Kind: table.Day, Note: "不写就是长期。", Example: "2031-08-31"},
+			postTerm: {Head: "任期", Also: []string{"任职起止", "任职起止时间", "起止时间", "任期起止"}, Units: []string{"年"}, Kind: table.Day, Extra: true},
+			personPhone: {Head: HeadPhone, Also: []string{"手机号", "手机号码", "联系电话", "电话", "电话号码", "联系方式", "移动电话", "联系手机"}, Kind: table.Phone, Max: 80,
+				Note: "收短信提醒用。一个人写一次就够；空着的不改原来的。", Example: "13800000000"},
+			personMail: {Head: HeadMail, Also: []string{"电子邮箱", "电子邮件", "邮件", "邮件地址", "邮箱地址", "工作邮箱", "企业邮箱", "Email", "E-mail"}, Kind: table.Label, Max: 254,
+				Note: "收邮件提醒用。", Example: "lin@example.cn"},
+			personWorkplace: {Head: HeadWorkplace, Max: 80, Example: "LinXing",
+				Also: []string{"企业微信账号", "企业微信帐号", "企业微信", "企微账号", "政务微信账号", "钉钉账号", "钉钉帐号", "钉钉", "UserID", "员工UserID", "钉钉UserID", "企业微信UserID"},
+				Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。"},
+		}}
 }
 
 var levels = map[string]procedure.Level{

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,18 +14,111 @@ import (
 	"gongzhi/procedure"
 )
 
-// An unknown title gets one question for the whole table. The value of an answer is one of these prefixes, followed by a role or a title.
+// The meaning of a job title is one of these prefixes, followed by a role or a title. It is the value of the answer to the title's question.
 const (
-	asBuiltIn = "is:"   // it is a built-in post under another name
-	asCustom  = "same:" // it is an existing custom post under another name
+	asBuiltIn = "is:"   // it is a built-in post
+	asCustom  = "same:" // it is an existing custom post
 	asNew     = "new:"  // it is a new custom post with this duty, or with none
 )
 
-// unknownTitle is a title that names no post, with the rows that use it.
-type unknownTitle struct {
-	title string
-	row   int // the first
-	units []record.Unit
+// title is a job title at one level, with the rows that have it. 主任 of a community and 主任 of a street are two titles.
+type title struct {
+	text    string // with its office where that matters: 财政所主任
+	written string // as in the cell
+	level   procedure.Level
+	rows    []*placedRow
+
+	meaning string // empty while its question is open
+	name    string // of the custom post, if the meaning is asNew
+	isGuess bool   // the meaning is neither a usual one nor the administrator's answer
+}
+
+// interpretTitles sets the titles of each row. One that is not the name of a post gets a question that is answered in advance with its
+// usual meaning, or else with a post that cannot decide cases.
+func (r *reader) interpretTitles(rows []*placedRow) {
+	var unknown []*title
+	byKey := map[string]*title{}
+	for _, row := range rows {
+		for _, written := range r.splitTitles(row) {
+			t := r.readTitle(written, row)
+			if t.meaning == "" {
+				key := identity.FoldName(t.text) + "\n" + string(t.level)
+				if byKey[key] == nil {
+					byKey[key], unknown = t, append(unknown, t)
+				}
+				t = byKey[key]
+			}
+			t.rows, row.titles = append(t.rows, row), append(row.titles, t)
+		}
+	}
+	levelsOf := map[string]int{}
+	for _, t := range unknown {
+		levelsOf[identity.FoldName(t.text)]++
+	}
+	for _, t := range unknown {
+		r.askTitle(t, levelsOf[identity.FoldName(t.text)] > 1)
+	}
+}
+
+// splitTitles returns the job titles of a row. In a table without titles, a new person has the empty one, which is asked about.
+func (r *reader) splitTitles(row *placedRow) (titles []string) {
+	if _, isOld := r.before.Users[row.user]; !r.table.Has[postRoles] && !isOld {
+		return []string{""}
+	}
+	for _, entry := range identity.Parts(row.Cells[postRoles].Text) {
+		_, isCustom := r.findCustomPost(entry, row.unit)
+		if isCustom || r.answerForAllLevels(entry) != "" {
+			titles = append(titles, entry)
+			continue
+		}
+		titles = append(titles, splitConcurrent(entry)...)
+	}
+	if len(titles) == 0 && row.Text(postRoles) != "" {
+		return []string{procedure.Member.Title()}
+	}
+	return titles
+}
+
+// headOrDeputy is a title that depends on the office: the 主任 of 党政办 does not head the street.
+var headOrDeputy = whole(`副?(主任|书记|负责人|科长|所长|股长|部长|主席|站长|队长)`)
+
+// governmentOffice is the unitKey of the department whose head is the post procedure.GovernmentOffice.
+var governmentOffice = regexp.MustCompile(`^县?政府办$`)
+
+// readTitle returns a row's title. Its meaning is set if it is the name of a built-in or custom post, or cannot be the name of any.
+func (r *reader) readTitle(written string, row *placedRow) *title {
+	t := &title{text: written, written: written, level: row.unit.Level}
+	if short, found := strings.CutPrefix(written, row.unit.Plain().Name); found && short != "" {
+		t.text = short
+	}
+	switch {
+	case row.office != "" && headOrDeputy.MatchString(identity.FoldName(t.text)):
+		t.text = row.office + t.text
+	case t.text == "主任" && governmentOffice.MatchString(r.districts.unitKey(row.unit.Name)):
+		t.text = "区政府办主任"
+	}
+	if role, found := findBuiltInRole(written); found {
+		t.meaning = asBuiltIn + string(role)
+		return t
+	}
+	for _, name := range []string{t.levelName() + t.text, t.text, written} {
+		if c, found := r.findCustomPost(name, row.unit); found {
+			t.meaning = asCustom + c.Title
+			return t
+		}
+	}
+	if _, invalid := CheckCustomPost(record.CustomPost{Title: written}); invalid != nil && written != "" {
+		t.meaning, t.name = asNew, written // postsForTitle says what is wrong
+	}
+	return t
+}
+
+// levelName returns the word for the title's level that tells it from the same title at another: 街道 in 街道副主任.
+func (t *title) levelName() string {
+	if t.level == procedure.Department {
+		return "部门"
+	}
+	return t.level.Title()
 }
 
 // findCustomPost returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
@@ -37,36 +131,69 @@ func (r *reader) findCustomPost(title string, unit record.Unit) (found record.Cu
 	return found, ok
 }
 
-// askTitles asks which post each unknown job title in rows means, and stores the answers in r.meanings for postsForTitle.
-func (r *reader) askTitles(rows []placedRow) {
-	var unknown []*unknownTitle
-	for _, row := range rows {
-		for _, title := range identity.Parts(row.Cells[postRoles].Text) {
-			_, exists := r.findCustomPost(title, row.unit)
-			if _, invalid := CheckCustomPost(record.CustomPost{Title: title}); exists || invalid != nil {
-				continue
-			}
-			i := slices.IndexFunc(unknown, func(u *unknownTitle) bool { return identity.SameName(u.title, title) })
-			if i < 0 {
-				i, unknown = len(unknown), append(unknown, &unknownTitle{title: title, row: row.Number})
-			}
-			unknown[i].units = append(unknown[i].units, row.unit)
-		}
+// suggestMeaning returns the meaning that a title has unless the administrator chooses another, and whether that is only a guess.
+func suggestMeaning(t *title) (meaning string, isGuess bool) {
+	text := identity.FoldName(t.text)
+	if role, found := findBuiltInRole(text); found && !slices.Contains(procedure.SeparatedRoles(), role) {
+		return asBuiltIn + string(role), false
 	}
-	r.meanings = map[string]string{}
-	for _, u := range unknown {
-		r.meanings[identity.FoldName(u.title)], _ = r.table.Ask(r.titleQuestion(*u))
+	if role, found := findSynonym(text, t.level); found {
+		return asBuiltIn + string(role), false
+	}
+	if text == "区政府办主任" {
+		return asBuiltIn + string(procedure.GovernmentOffice), false
+	}
+	return asNew + string(guessDuty(text, t.level)), true
+}
+
+// askTitle asks what a title means, and sets its meaning and name. atSeveralLevels means that the table has it at another level too.
+func (r *reader) askTitle(t *title, atSeveralLevels bool) {
+	suggested, isGuess := suggestMeaning(t)
+	q := r.titleQuestion(t, suggested)
+	q.About += "\n" + string(t.level)
+	general := r.answerForAllLevels(t.written)
+	answered := r.givenAnswer(q) != ""
+	switch {
+	case general != "" && !answered:
+		t.meaning, t.name = general, t.written
+		return
+	case t.text == "":
+		t.meaning, t.name = r.askAbout(t.rows, q), t.levelName()+procedure.Member.Title()
+		return
+	}
+	q.Default, t.name, t.isGuess = suggested, t.text, isGuess && !answered
+	if isGuess || suggested == asBuiltIn+string(procedure.GovernmentOffice) { // that post reads all cases of the district
+		t.meaning = r.askAbout(t.rows, q)
+	} else {
+		t.meaning, _ = r.table.Ask(q)
+	}
+	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
+	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
+	if atSeveralLevels || isSynonym && t.isGuess {
+		t.name = t.levelName() + t.text
+	}
+	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {
+		t.name = t.written
 	}
 }
 
-// titleQuestion returns the question whether an unknown job title is a new post or an existing one, with the suggested answer first.
-func (r *reader) titleQuestion(u unknownTitle) table.Question {
-	fits := func(role procedure.Role) bool {
-		return !slices.Contains(procedure.Roles(), role) || slices.ContainsFunc(u.units, func(unit record.Unit) bool {
-			return unit.Level == role.Level() || role.Level() == procedure.Department && (unit.Level == procedure.District || unit.District == unit.Code)
-		})
+// answerForAllLevels returns the answer that came for a title as it is written, without a level or an office, or "". Clients of
+// earlier releases send such answers.
+func (r *reader) answerForAllLevels(written string) string {
+	if len(r.table.Answers) == 0 || written == "" {
+		return ""
 	}
-	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool { return !fits(role) })
+	return r.givenAnswer(r.titleQuestion(&title{text: written}, ""))
+}
+
+// titleQuestion returns the question whether a job title is a new post or an existing one, with the suggested answer first. For a title
+// without rows it offers the posts of all levels.
+func (r *reader) titleQuestion(t *title, suggested string) table.Question {
+	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool {
+		return len(t.rows) > 0 && slices.Contains(procedure.Roles(), role) && !slices.ContainsFunc(t.rows, func(row *placedRow) bool {
+			return row.unit.Level == role.Level() || role.Level() == procedure.Department && row.unit.IsDistrict()
+		})
+	})
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办点名交给他的事"}}
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
 		choices = append(choices, table.Choice{Value: asNew + string(role), Label: "新设岗位，" + dutyChoiceLabel(role)})
@@ -75,17 +202,18 @@ func (r *reader) titleQuestion(u unknownTitle) table.Question {
 		choices = append(choices, table.Choice{Value: asBuiltIn + string(role), Label: "就是内置岗位「" + role.Title() + "」"})
 	}
 	for _, c := range r.known.Custom {
-		if !slices.ContainsFunc(u.units, func(unit record.Unit) bool { return !c.AppliesTo(unit) }) {
+		if !slices.ContainsFunc(t.rows, func(row *placedRow) bool { return !c.AppliesTo(row.unit) }) {
 			choices = append(choices, table.Choice{Value: asCustom + c.Title, Label: "就是自设岗位「" + c.Title + "」"})
 		}
 	}
-	suggested := suggestAnswer(u.title, u.units[0].Level)
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
-	text := fmt.Sprintf("没有「%s」这种岗位，表里至少 %d 行写了它（如%s）。它是什么岗位？建议：%s。", u.title, len(u.units), u.units[0].Name, first.Label)
-	first.Label += "（建议）"
-	return table.Question{Row: u.row, Column: r.table.Head(postRoles), About: identity.FoldName(u.title), Text: text,
-		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
+	q := table.Question{Column: r.table.Head(postRoles), About: identity.FoldName(t.text), Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
+	if len(t.rows) > 0 {
+		q.Row = t.rows[0].Number
+		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？", t.levelName(), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
+	}
+	return q
 }
 
 func dutyChoiceLabel(role procedure.Role) string {
@@ -96,62 +224,30 @@ func dutyChoiceLabel(role procedure.Role) string {
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
-// suggestAnswer returns the Choice.Value to suggest for an unknown job title in a unit of the given level. A usual synonym of a built-in
-// post gets that post. Any other title gets a new custom post that cannot decide cases: it only reads, only drafts, or has no duty.
-func suggestAnswer(title string, level procedure.Level) string {
-	has := func(words ...string) bool {
-		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(title, w) })
-	}
-	others := map[procedure.Level]map[procedure.Role][]string{
-		procedure.Community: {
-			procedure.CommunityDirector: {"主任", "居委会主任", "居民委员会主任", "社区居委会主任"},
-			procedure.PartySecretary:    {"书记", "社区书记", "党组织书记", "支部书记", "党支部书记", "党总支书记", "党委书记", "社区党委书记"},
-			procedure.Witness:           {"监委会主任", "监督委员会主任", "居监会主任"},
-			procedure.OwnersCommittee:   {"业主委员会主任"},
-		},
-		procedure.Street:     {procedure.StreetHead: {"主任", "负责人", "街道主任", "街道办主任", "办事处主任"}},
-		procedure.Department: {procedure.DepartmentClerk: {"经办人"}, procedure.DepartmentHead: {"负责人"}},
-	}
-	for role, names := range others[level] {
-		if slices.Contains(names, title) {
-			return asBuiltIn + string(role)
-		}
-	}
-	switch {
-	case level != procedure.Community && has("区长", "县长", "区委书记", "区委副书记", "常委", "区领导") && !has("社区", "片区"):
-		return asNew + string(procedure.DistrictReader)
-	case level != procedure.Community && has("书记", "主任", "局长", "部长", "镇长", "领导"):
-		return asNew + string(procedure.UnitReader)
-	case has("副主任", "副书记", "工作者", "社工", "干事", "专干", "科员", "办事员", "文书", "委员"):
-		return asNew + string(procedure.Assistant)
-	}
-	return asNew
-}
-
-// postsForTitle returns copies of p with the roles that a job title stands for, or why the title is invalid. If the user has answered that
-// the title is a new custom post, it adds that post to the report. Both results are empty while that question is open.
-func (r *reader) postsForTitle(title string, unit record.Unit, p record.Post) (rows []record.Post, why string) {
-	if role, ok := findBuiltInRole(title); ok {
-		p.Role, p.RoleName = role, role.Title()
+// postsForTitle returns copies of p with the roles that a title means, or why the title is invalid. If it means a new custom post, it
+// adds that post to the report. Both results are empty while the title's question is open.
+func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows []record.Post, why string) {
+	if role, ok := strings.CutPrefix(t.meaning, asBuiltIn); ok {
+		p.Role, p.RoleName = procedure.Role(role), procedure.Role(role).Title()
 		return []record.Post{p}, ""
 	}
-	if c, ok := r.findCustomPost(title, unit); ok {
+	name, isOld := strings.CutPrefix(t.meaning, asCustom)
+	if !isOld {
+		name = t.name
+	}
+	duty, isNew := strings.CutPrefix(t.meaning, asNew)
+	if c, found := r.findCustomPost(name, unit); found && (isOld || isNew) {
 		return c.Appoint(p), ""
 	}
-	c, invalid := CheckCustomPost(record.CustomPost{Title: title, Owner: cmp.Or(unit.District, unit.Code)})
+	if isOld {
+		return nil, "「" + name + "」是别的区的岗位"
+	}
+	if !isNew {
+		return nil, ""
+	}
+	c, invalid := CheckCustomPost(record.CustomPost{Title: name, Owner: cmp.Or(unit.District, unit.Code)})
 	if invalid != nil {
 		return nil, strings.TrimSuffix(invalid.Message, "。")
-	}
-	meaning := r.meanings[identity.FoldName(title)]
-	if role, ok := strings.CutPrefix(meaning, asBuiltIn); ok {
-		return r.postsForTitle(procedure.Role(role).Title(), unit, p)
-	}
-	if other, ok := strings.CutPrefix(meaning, asCustom); ok {
-		return r.postsForTitle(other, unit, p)
-	}
-	duty, ok := strings.CutPrefix(meaning, asNew)
-	if !ok {
-		return nil, ""
 	}
 	if duty != "" {
 		c.Duties = []procedure.Role{procedure.Role(duty)}

@@ -1,17 +1,79 @@
 package staff
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-func TestUnknownTitle(t *testing.T) {
+func TestTitlesAreUnderstoodByLevel(t *testing.T) {
+	t.Parallel()
+	const both = "社区党组织书记 社区主任"
+	for unit, titles := range map[string]map[string]string{
+		"新华社区": {
+			"书记、主任": both, "党委书记兼居委会主任": both, "书记/主任": both, "书记 主任": both, "书记主任一肩挑": both, "党总支书记（兼主任）": both,
+			"主 任": "社区主任", "新华社区主任": "社区主任", "村委会主任": "社区主任", "党员、主任（兼）": "社区主任",
+			"居监委主任": "居务监督委员会主任", "监票人": "居务监督委员会主任", "村务监督委员会主任": "居务监督委员会主任",
+			"锦绣花园业委会主任": "业委会主任", "专职网格员": "网格员", "兼职网格员": "网格员",
+			"副主任": "代拟", "副书记、副主任": "代拟 代拟", "主任助理": "代拟", "居监委委员": "代拟", "业委会副主任": "代拟",
+			"原主任": "工作人员", "第一书记": "工作人员", "纪委书记": "工作人员", "妇联主席": "工作人员", "片区长": "工作人员",
+		},
+		"新华社区/居监委": {"主任": "居务监督委员会主任"},
+		"新华社区/两委":  {"主任": "社区主任"},
+		"东湖街道": {
+			"主任": "街道负责人", "党工委副书记、办事处主任": "本单位查阅 街道负责人", "社区办主任": "街道社区办", "社区建设科科长": "街道社区办", "党建办主任": "街道党建办",
+			"书记": "本单位查阅", "副主任": "本单位查阅", "社区办副主任": "本单位查阅", "社区办科员": "代拟", "人大工委主任": "本单位查阅",
+		},
+		"区民政局": {
+			"党组书记、局长": "本单位查阅 部门负责人", "副局长": "本单位查阅", "联络员": "部门经办人", "办公室主任": "本单位查阅", "科员": "代拟",
+			"副区长": "全区查阅", "副区长秘书": "工作人员", "督查室主任": "本单位查阅",
+		},
+		"青岚区人民政府办公室": {"主任": "区政府办", "副主任": "本单位查阅"},
+	} {
+		for title, want := range titles {
+			var got []string
+			for _, post := range importText(t, newDistrict("青岚区", []string{"东湖街道", "新华社区"}), "单位,姓名,职务|"+unit+",陈一,"+title) {
+				got = append(got, strings.Fields(post)[2])
+			}
+			assert.Equal(t, want, strings.Join(got, " "), "%s %s", unit, title)
+		}
+	}
+}
+
+func TestACustomPostDoesNotHideAnotherLevelsTitle(t *testing.T) {
+	t.Parallel()
+	k := newDistrict("青岚区", []string{"东湖街道", "新华社区"})
+	r, posts := importTwice(t, k, "人员.csv", []byte("单位,姓名,职务\n东湖街道,陈一,书记\n东湖街道,林二,副主任\n新华社区,周三,副主任\n"))
+	require.Equal(t, []string{"chenyi 东湖街道 本单位查阅", "liner 东湖街道 本单位查阅", "zhousan 东湖街道/新华社区 代拟"}, posts)
+	require.Equal(t, []string{"wusi 东湖街道/新华社区 社区党组织书记"}, importText(t, afterImport(k, r), "单位,姓名,职务|新华社区,吴四,书记"))
+}
+
+// Released clients answer once for a title, whatever its level, under an ID that depends on the title alone.
+func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
+	t.Parallel()
+	idOf := func(title string) string {
+		sum := sha256.Sum256([]byte("岗位\n" + title))
+		return hex.EncodeToString(sum[:12])
+	}
+	file := []byte(head + "槐荫社区,,,,林杏,lin,主任,,\n梧桐里街道,,,,王二,wang,主任,,\n槐荫社区,,,,周三,zhou,书记兼主任,,\n")
+	r, err := Read("人员.csv", file, map[string]string{idOf("主任"): "new:unit.reader", idOf("书记兼主任"): "is:grid.worker"}, known())
+	require.NoError(t, err)
+	var got []string
+	for _, p := range r.Posts {
+		got = append(got, p.RoleName+"/"+string(p.Role))
+	}
+	require.Equal(t, []string{"主任/unit.reader", "主任/unit.reader", "网格员/grid.worker"}, got)
+}
+
+func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {
 	t.Parallel()
 	k := known()
 	k.Custom = []record.CustomPost{
@@ -21,17 +83,16 @@ func TestUnknownTitle(t *testing.T) {
 	file := []byte(head + "槐荫社区,,,,林杏,lin,主任,,\n槐荫社区,,,,王二,wang,主 任,,\n")
 	open, err := Read("人员.csv", file, nil, k)
 	require.NoError(t, err)
-	require.Len(t, open.Questions, 1)
-	require.Empty(t, open.Posts)
-	q := open.Questions[0]
+	require.Len(t, open.Assumed, 1)
+	q := open.Assumed[0]
 	require.Equal(t, "is:community.director", q.Choices[0].Value)
 	for answer, want := range map[string]string{
 		"is:community.director": "社区主任/community.director ",
 		"new:":                  "主任/member ",
 		"new:grid.worker":       "主任/grid.worker ",
 		"same:社工":               "社工/grid.worker 社工/assistant ",
-		"new:admin":             "",
-		"is:auditor":            "",
+		"new:admin":             "社区主任/community.director ",
+		"is:auditor":            "社区主任/community.director ",
 	} {
 		r, err := Read("人员.csv", file, map[string]string{q.ID: answer}, k)
 		require.NoError(t, err)
@@ -40,7 +101,7 @@ func TestUnknownTitle(t *testing.T) {
 			got += p.RoleName + "/" + string(p.Role) + " "
 		}
 		require.Equal(t, want+want, got, answer)
-		require.Equal(t, want != "" && strings.HasPrefix(answer, asNew), len(r.Custom) == 1, answer)
+		require.Equal(t, strings.HasPrefix(want, "主任/"), len(r.Custom) == 1, answer)
 	}
 	officer, err := Read("人员.csv", []byte(head+"槐荫社区,,,,林杏,lin,系统管理员,,\n"), nil, k)
 	require.NoError(t, err)

@@ -88,6 +88,7 @@ type name struct {
 	column  int
 	rank    rank
 	several bool
+	isWord  bool // the heading is also a value of another column: 社区 of 单位层级
 }
 
 // names are the known headings, folded.
@@ -96,13 +97,16 @@ type names map[string]name
 // knownHeadings returns all accepted headings of the Spec's columns, folded, with and without units.
 func (s Spec) knownHeadings() names {
 	all := names{}
+	isWord := func(heading string) bool {
+		return slices.ContainsFunc(s.Columns, func(c Column) bool { return c.Kind == Word && c.Meaning(heading) != "" })
+	}
 	for i, c := range s.Columns {
 		add := func(r rank, headings ...string) {
 			for _, heading := range headings {
 				for _, u := range append([]string{""}, c.units()...) {
 					key := c.withoutUnit(heading) + foldHeading(u)
 					if known, there := all[key]; !there || known.rank < r {
-						all[key] = name{column: i, rank: r, several: c.Several}
+						all[key] = name{column: i, rank: r, several: c.Several, isWord: isWord(heading)}
 					}
 				}
 			}
@@ -261,8 +265,8 @@ func (n names) isLowerRow(heads, lower line) bool {
 		case c.Number || c.Date || c.Text[0] >= '0' && c.Text[0] <= '9':
 			return false
 		default:
-			_, known := n.lookup(h)
-			named, spanned = named || known, spanned || above.Text == "" || above.Across
+			found, known := n.lookup(h)
+			named, spanned = named || known && !found.isWord, spanned || above.Text == "" || above.Across
 		}
 	}
 	return merged || named && spanned && (gap || countFilled(lower) > 1 && countFilled(heads) < countFilled(lower))

@@ -120,6 +120,8 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 		}
 	}
 	switch {
+	case c.Assume == Absent && c.PerSheet && len(b.columns) == 0:
+		return "" // no heading is known, so any column may be this one
 	case c.Assume == Absent:
 		return Absent
 	case c.Assume == "" || b.contradicts(c):

@@ -196,7 +196,7 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	switch {
 	case slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Joined && !c.Across }):
 		return false
-	case f.isRequiredColumnWord(text):
+	case f.isRequiredColumnWord(text), slices.Contains(b.unused, c.at) && f.spec.isPartTitle(bareTitle(text)):
 		return true
 	case !complete:
 		return f.looksLikeSectionTitle(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())

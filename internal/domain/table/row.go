@@ -11,6 +11,7 @@ type Row struct {
 	Sheet  string // empty where only one was read
 	Number int    // as the spreadsheet numbers it; of a .csv the line of the file
 	Cells  []Cell
+	Titles []string // what it stands under, the nearest first: its section, its sheet, the titles above the headings
 	// Result says in a few words each what the importer makes of the row. Without it the Grid shows the values that were derived.
 	Result []string
 

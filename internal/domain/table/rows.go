@@ -30,8 +30,12 @@ func (f *finder) readBlock(b *block) {
 	f.noteLayout(b)
 	erase := f.askEraseStruck(b)
 	first, hidden, empty := len(f.all), 0, 0
+	titles := append([]string{b.sheet}, b.titles()...)
 	for n, r := range b.records {
-		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false), block: b, line: r.line}
+		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false), Titles: titles, block: b, line: r.line}
+		if r.section != nil {
+			row.Titles = append([]string{r.section.title}, titles...)
+		}
 		if !slices.ContainsFunc(row.Cells, hasOwnValue) {
 			empty++
 			continue

@@ -27,6 +27,8 @@ type Spec struct {
 	Standing []string
 	// Community is the name of the community whose table this is. Rows of another one are asked about. Empty: it may have any.
 	Community string
+	// IsPartTitle reports whether a title only says which part of the table follows, which the importer reads from Row.Titles. It is optional.
+	IsPartTitle func(title string) bool
 	// ResultHead is the heading above Row.Result in the Grid. It is optional.
 	ResultHead string
 	// Outcomes are further answers to a question about a remark.
@@ -34,6 +36,8 @@ type Spec struct {
 	// Caution is added to a question whether rows are to be left out.
 	Caution string
 }
+
+func (s Spec) isPartTitle(title string) bool { return s.IsPartTitle != nil && s.IsPartTitle(title) }
 
 // Outcome is a meaning that a remark may have: its rows get a value in a column.
 type Outcome struct {

@@ -1,0 +1,163 @@
+package staff
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/mozillazg/go-pinyin"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+)
+
+var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)
+
+// vacant is the name in a row for a post that nobody holds.
+const vacant = "空缺"
+
+var vacancyText = regexp.MustCompile(`^[(\[【]?((暂时?|岗位)?(空缺|缺额|缺|空)中?|暂未(配备|任命)|未(配备|任命)|待(定|补|补选|配|聘|任命|选举))[)\]】]?$`)
+
+// readVacancy returns vacant for the usual ways to write that a post has no holder, and "" for any other text.
+func readVacancy(text string) string {
+	if vacancyText.MatchString(text) {
+		return vacant
+	}
+	return ""
+}
+
+// findOrAddPerson sets row.user to the account of the row's person, which it adds to the report if it is new. It returns false for a row
+// without a person, and for one that it has rejected or left out.
+func (r *reader) findOrAddPerson(row *placedRow) bool {
+	name, written := row.Cells[personName].Text, strings.ToLower(codeText(row.Cells[personLogin]))
+	login, hasTitle := written, row.Text(postRoles) != ""
+	if login == "" {
+		login = r.findAccount(row)
+	}
+	u, there := r.known.Users[login]
+	switch {
+	case name == "" && written == "" && !hasTitle:
+	case name == vacant, name == "" && written == "":
+		row.LeaveOut("空缺，不建账号")
+	case name == "":
+		row.Reject(personName, "请写姓名")
+	case written != "" && !loginPattern.MatchString(written):
+		row.Reject(personLogin, "请写账号：2 至 64 个字母、数字、点或者短横；空着就用姓名的拼音")
+	case there && !r.known.Own[login]:
+		row.Reject(personLogin, "这个账号已被使用，请换一个")
+	case there && !identity.SameName(u.Name, name):
+		row.Reject(personLogin, "这个账号是%s的", u.Name)
+	case u.Disabled && written == "":
+		row.LeaveOut("账号 %s 已停用", login)
+	case u.Disabled:
+		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
+	case hasTitle || there && (r.onlyContacts || hasContact(row.Row)) || !there && !r.table.Has[postRoles]:
+		if !there {
+			login = r.addAccount(row, written)
+		}
+		row.user = login
+		r.rowUnits[personUnit{login, row.unit.Code}] = true
+		r.rowPhones[login] = cmp.Or(r.rowPhones[login], firstMobile(row.Row))
+		return true
+	case written == "":
+		row.LeaveOut("没有写职务")
+	default:
+		row.Reject(postRoles, "请写岗位")
+	}
+	return false
+}
+
+// findAccount returns the login of the person in a row without one, or "" if the person is new. It is the namesake with the row's phone,
+// or else one with a post in the row's unit, or else one whose first appointment still awaits approval. A name alone is no match.
+func (r *reader) findAccount(row *placedRow) string {
+	name, phone := identity.FoldName(row.Text(personName)), firstMobile(row.Row)
+	var inUnit, withoutPost string
+	for _, login := range r.loginsByName[name] {
+		u := r.known.Users[login]
+		known := r.phoneOf(login)
+		_, isOld := r.before.Users[login]
+		switch {
+		case phone != "" && phone == known:
+			return login
+		case phone != "" && known != "" && slices.Contains(r.phonesByName[name], known):
+			// The table lists this namesake in another row, with the other number.
+		case r.rowUnits[personUnit{login, row.unit.Code}] || slices.ContainsFunc(u.Posts, func(p record.Post) bool { return p.Unit == row.unit.Code }):
+			if inUnit == "" || r.known.Users[inUnit].Disabled {
+				inUnit = login
+			}
+		case isOld && len(u.Posts) == 0 && u.PasswordGiven && strings.TrimRight(login, "0123456789") == spellName(u.Name):
+			withoutPost = cmp.Or(withoutPost, login)
+		}
+	}
+	return cmp.Or(inUnit, withoutPost)
+}
+
+// phoneOf returns the mobile number that the table has given an account so far, or else its stored one.
+func (r *reader) phoneOf(login string) string {
+	return cmp.Or(r.rowPhones[login], r.known.Contacts[login].Phone)
+}
+
+// personUnit says that a row of the table puts an account in a unit.
+type personUnit struct{ login, unit string }
+
+// addAccount adds the account of a row's person to the report, and returns its login: written, or else the first free one that spells the name.
+func (r *reader) addAccount(row *placedRow, written string) string {
+	name, login := row.Cells[personName].Text, written
+	for n := 1; login == ""; n++ {
+		candidate := spellName(name)
+		if n > 1 {
+			candidate += strconv.Itoa(n)
+		}
+		if _, taken := r.known.Users[candidate]; !taken && !r.written[cellValue{personLogin, candidate}] {
+			login = candidate
+		}
+	}
+	key := identity.FoldName(name)
+	if namesakes := r.loginsByName[key]; written == "" && len(namesakes) > 0 && (firstMobile(row.Row) == "" || r.phoneOf(namesakes[0]) == "") {
+		row.Doubt(personName, "还有一位%s（%s），按两个人各建账号；是同一个人的，请给两行写上同一个手机号或者账号", name, namesakes[0])
+	}
+	u := record.User{ID: login, Name: name, PasswordGiven: true}
+	r.Users, r.loginsByName[key] = append(r.Users, u), append(r.loginsByName[key], login)
+	r.known.Users[login], r.known.Own[login] = u, true
+	return login
+}
+
+// surnames are read otherwise than the same characters in other words.
+var surnames = map[string]string{
+	"曾": "zeng", "单": "shan", "解": "xie", "仇": "qiu", "区": "ou", "朴": "piao", "查": "zha", "乐": "yue", "覃": "qin", "翟": "zhai", "盖": "ge",
+	"缪": "miao", "种": "chong", "召": "shao", "折": "she", "秘": "bi", "繁": "po", "员": "yun", "隗": "wei", "沈": "shen", "尉迟": "yuchi", "长孙": "zhangsun",
+}
+
+// spellName returns a name in pinyin without tones, as a login: 曾志强 is zengzhiqiang. A login appears in every record and is never
+// erased, so it is not made from the phone number, which is stored encrypted and shown to few.
+func spellName(name string) string {
+	name, spelled := identity.FoldName(name), ""
+	for surname, reading := range surnames {
+		if given, found := strings.CutPrefix(name, surname); found && spelled == "" {
+			name, spelled = given, reading
+		}
+	}
+	spelled += strings.Join(pinyin.LazyPinyin(name, pinyin.Args{Fallback: func(c rune, _ pinyin.Args) []string { return []string{string(c)} }}), "")
+	spelled = strings.Map(func(c rune) rune {
+		if c > unicode.MaxASCII || !unicode.IsLetter(c) {
+			return -1
+		}
+		return c
+	}, spelled)
+	if len(spelled) < 2 {
+		return "user"
+	}
+	return spelled[:min(len(spelled), 40)]
+}
+
+// firstMobile returns the first mobile number of a row, or "".
+func firstMobile(row *table.Row) string {
+	if numbers := record.Mobiles(row.Text(personPhone)); len(numbers) > 0 {
+		return numbers[0]
+	}
+	return ""
+}

@@ -1,0 +1,255 @@
+package staff
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// place is where a row says that its person works. The names are as written; the units may not exist yet.
+type place struct {
+	district string
+	street   string // of a community
+	name     string // of the unit
+	level    procedure.Level
+	office   string // within the unit: 社区办
+	column   int    // that names the unit
+}
+
+// placeColumns are the columns that say where somebody works, from the top of the hierarchy down.
+var placeColumns = []int{unitParent, unitStreet, unitName, unitCommunity, unitDivision, unitOffice}
+
+// readPlace reads a row's place from its own cells. titled is the place that its titles name.
+func (r *reader) readPlace(row *table.Row, titled place) place {
+	p := place{column: unitName}
+	for _, column := range placeColumns {
+		names := r.splitPath(row.Cells[column])
+		if column == unitStreet && p.level == procedure.Street {
+			continue
+		}
+		for i, name := range names {
+			withinUnit := cmp.Or(p.level, titled.level) != "" && p.level != procedure.District && !endsWith(p.name, "政府", "区委", "县委")
+			level := r.levelOf(name, withinUnit, column)
+			if stated := levels[row.Text(unitLevel)]; column == unitName && i == len(names)-1 && stated != "" && len(r.unitsNamed(name)) == 0 {
+				level = stated
+			}
+			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) {
+				level = procedure.Community
+			}
+			// Beside a department or a street's own officer, a community is the one that the person looks after.
+			if column > unitName && i == 0 && p.column == unitName && (p.level == procedure.Department || p.level == procedure.Street && hasStreetTitle(row)) {
+				level = ""
+			}
+			p.descend(name, level, column)
+		}
+	}
+	return p
+}
+
+// descend moves the place to the next name of its path. A name without a level is an office.
+func (p *place) descend(name string, level procedure.Level, column int) {
+	switch level {
+	case "":
+		if !groupName.MatchString(identity.FoldName(name)) && strings.ContainsFunc(name, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
+			p.office = name
+		}
+		return
+	case procedure.District:
+		p.district = name
+	case procedure.Community:
+		if p.level == procedure.Street {
+			p.street = p.name
+		}
+	}
+	p.name, p.level, p.office, p.column = name, level, "", column
+}
+
+var (
+	pathSeparator = regexp.MustCompile(`\s*(?:[/／\\>＞→;；]|[-—–－]+>?)\s*`)
+	// secondPath separates the departments of a person in an export of 企业微信; the first is the main one.
+	secondPath = regexp.MustCompile(`^([^;；]*/[^;；]*)[;；].*`)
+	officeName = regexp.MustCompile(`(办|室|科|股|所|中心|站|队|部|委|联|工会)$`)
+)
+
+// isShortCommunityName reports whether a name below a street may be that of a community without its ending: 新华.
+func isShortCommunityName(name string) bool {
+	return len([]rune(name)) <= 4 && !officeName.MatchString(name) && !groupName.MatchString(name)
+}
+
+// splitPath returns the names in a cell, from the top down: 星梧区/望潮街道/潮声社区, or 望潮街道潮声社区. The name or code of a unit stays whole.
+func (r *reader) splitPath(c table.Cell) (names []string) {
+	if u, isCode := r.known.Units[codeText(c)]; isCode {
+		return []string{u.Code}
+	}
+	if c.Text == "" {
+		return nil
+	}
+	parts := pathSeparator.Split(secondPath.ReplaceAllString(c.Text, "$1"), -1)
+	isPath := slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool { return r.levelOf(part, false, unitName) != "" }) || strings.Contains(c.Text, "/")
+	if len(r.unitsNamed(c.Text)) > 0 || !isPath {
+		parts = []string{c.Text}
+	}
+	for _, part := range parts {
+		names = append(names, r.splitJoinedNames(part)...)
+	}
+	return names
+}
+
+// splitJoinedNames separates a district, a street and a community from the name that they are written in front of.
+func (r *reader) splitJoinedNames(name string) []string {
+	if name == "" {
+		return nil
+	}
+	if len(r.unitsNamed(name)) > 0 {
+		return []string{name}
+	}
+	name = strings.Join(strings.Fields(name), "")
+	for _, district := range r.districts {
+		if _, rest, found := strings.Cut(name, district); found && rest != "" && levelByName(name, true) != procedure.District {
+			if level := levelByName(rest, true); level != procedure.Street && level != procedure.Community && !streetAndRest.MatchString(rest) {
+				return []string{district, district[len(district)-len("区"):] + strings.TrimPrefix(rest, "区")}
+			}
+			return append([]string{district}, r.splitJoinedNames(rest)...)
+		}
+	}
+	for _, joined := range []*regexp.Regexp{streetAndRest, townAndVillage, communityAndRest} {
+		if m := joined.FindStringSubmatch(trimBodySuffix(name)); m != nil && (joined != communityAndRest || levelByName(name, false) != procedure.Community) {
+			return append(m[1:2], r.splitJoinedNames(m[2])...)
+		}
+	}
+	return []string{name}
+}
+
+// levelOf returns the level of the unit that a name in a column means, or "" if it means an office or nothing known.
+func (r *reader) levelOf(name string, withinUnit bool, column int) procedure.Level {
+	if units := r.unitsNamed(name); len(units) > 0 {
+		return units[0].Level
+	}
+	if u, isCode := r.known.Units[name]; isCode {
+		return u.Level
+	}
+	if groupName.MatchString(identity.FoldName(name)) {
+		return ""
+	}
+	level := levelByName(name, withinUnit)
+	switch alike := r.unitsAlike(name); {
+	case level != "":
+		return level
+	case column == unitStreet:
+		return procedure.Street
+	case column == unitCommunity && !officeName.MatchString(name):
+		return procedure.Community
+	case len(alike) > 0 && (!withinUnit || alike[0].Level != procedure.Department):
+		return alike[0].Level
+	case column == unitParent && !strings.HasSuffix(name, "市"):
+		return procedure.Street
+	}
+	return ""
+}
+
+// readTitledPlace returns the unit that the nearest of a row's titles names, with the street and the district that any of them names.
+func (r *reader) readTitledPlace(titles []string) (p place) {
+	for _, title := range titles {
+		title = strings.Join(strings.Fields(title), "")
+		if strings.ContainsAny(title, ":：") && !strings.HasPrefix(title, "附件") {
+			continue // 填表单位：… says who wrote the table, not whom it lists
+		}
+		if i := slices.IndexFunc(r.districts, func(name string) bool { return strings.Contains(title, name) }); i >= 0 {
+			p.district = cmp.Or(p.district, r.districts[i])
+		}
+		street, community := r.findNameIn(title, procedure.Street, titledStreet), r.findNameIn(title, procedure.Community, titledCommunity)
+		department := r.findNameIn(title, procedure.Department, titledDepartment)
+		p.street = cmp.Or(p.street, street)
+		switch {
+		case p.name != "":
+		case community != "":
+			p.name, p.level = community, procedure.Community
+		case street != "":
+			p.name, p.level = street, procedure.Street
+		case department != "" && !r.table.Has[unitName]:
+			p.name, p.level = "区"+department, procedure.Department
+		}
+	}
+	return p
+}
+
+// findNameIn returns the longest name of a governed unit of a level that a text contains, or else the name that newName finds, or "".
+func (r *reader) findNameIn(text string, level procedure.Level, newName *regexp.Regexp) (longest string) {
+	for key, units := range r.byKey {
+		if units[0].Level == level && strings.Contains(text, key) && cmp.Or(len(key)-len(longest), strings.Compare(key, longest)) > 0 {
+			longest = key
+		}
+	}
+	if m := newName.FindStringSubmatch(text); m != nil && longest == "" {
+		return m[1]
+	}
+	return longest
+}
+
+// readPlaces returns the rows with their places. What a row leaves out is taken from its titles or from the rows above it.
+func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
+	fillBlankPlaces(rows)
+	placed := make([]*placedRow, len(rows))
+	var titled, above place
+	streetAbove := ""
+	for i, row := range rows {
+		if i == 0 || !slices.Equal(row.Titles, rows[i-1].Titles) {
+			titled, above, streetAbove = r.readTitledPlace(row.Titles), place{}, ""
+		}
+		p := r.readPlace(row, titled)
+		p.district = cmp.Or(p.district, titled.district)
+		switch {
+		case p.name != "":
+		case titled.name != "" && (row.Text(unitName) != "" || !r.table.Has[unitName]):
+			p.street, p.name, p.level = titled.street, titled.name, titled.level
+		case p.office != "" && above.level == procedure.Street:
+			p.name, p.level = above.name, above.level
+		}
+		switch {
+		case p.level == procedure.Street && above.level == procedure.Street && p.name != above.name:
+			streetAbove = "" // the table lists all streets before their communities
+		case p.level == procedure.Street && p.name != above.name:
+			streetAbove = p.name
+		case p.level == procedure.Community:
+			p.street = cmp.Or(p.street, titled.street)
+			streetAbove = cmp.Or(p.street, streetAbove)
+			if p.street == "" && r.mayLieIn(p.name, streetAbove) {
+				p.street = streetAbove
+			}
+		}
+		placed[i], above = &placedRow{Row: row, place: p}, p
+	}
+	return placed
+}
+
+// mayLieIn reports whether a community may be taken to lie in the street above it: it is new, or only that street tells it from a namesake.
+func (r *reader) mayLieIn(community, street string) bool {
+	return len(r.unitsAlike(community)) == 0 || !r.table.Has[unitCode] && len(r.findUnits(place{name: community, street: street}, "")) == 1
+}
+
+// fillBlankPlaces copies a street, a community or a department into the blank cells below it, if its column has each value only in the
+// first row of a run. A blank community stays blank under a new street, and beside a street's own officer.
+func fillBlankPlaces(rows []*table.Row) {
+	changed := make([]bool, len(rows))
+	for _, column := range []int{unitStreet, unitName, unitCommunity, unitDivision, unitOffice} {
+		repeats := false
+		for i := 1; i < len(rows); i++ {
+			text := rows[i].Text(column)
+			repeats = repeats || text != "" && text == rows[i-1].Text(column) && !groupName.MatchString(text)
+		}
+		for i := 1; i < len(rows); i++ {
+			row, above := rows[i], rows[i-1]
+			isBlank := row.Cells[column].Text == "" && column != unitName && !(column == unitCommunity && hasStreetTitle(row))
+			if isBlank && !repeats && !changed[i] && slices.Equal(row.Titles, above.Titles) {
+				row.Cells[column] = above.Cells[column]
+			}
+			changed[i] = changed[i] || row.Text(column) != above.Text(column)
+		}
+	}
+}

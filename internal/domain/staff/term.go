@@ -1,0 +1,59 @@
+package staff
+
+import (
+	"regexp"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+)
+
+// termPattern has two days or months in one text: 2026.1-2027.12.
+var termPattern = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
+
+// splitTerm moves a term of office written in one cell, such as 2026.1-2027.12, into the row's from and to cells. It rejects an
+// unreadable term.
+func splitTerm(row *table.Row) {
+	text := row.Text(postTerm)
+	switch m := termPattern.FindStringSubmatch(text); {
+	case text == "" || text == "长期" || row.Text(postTo) != "":
+	case m == nil:
+		row.Reject(postTerm, "看不出起止，请写成 2026-09-01至2031-08-31")
+	default:
+		row.Cells[postFrom], row.Cells[postTo], row.Cells[postTerm] = table.Cell{Text: m[1]}, table.Cell{Text: m[2]}, table.Cell{}
+	}
+}
+
+// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if the cell is empty or open-ended. A month means its
+// first day in the start column and its last day in the end column. An unreadable cell gives "", and rejects the row
+// unless it is a start in an earlier year.
+func (r *reader) readTermDay(row *table.Row, column int) string {
+	if text := row.Cells[column].Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
+		return ""
+	}
+	day, last, why := row.Cells[column].Span()
+	if cell := row.Cells[column]; !cell.Number && strings.HasSuffix(cell.Text, ".1") && why == "" && day != last {
+		last = day.AddMonths(1).AddDays(-1) // as a text it has lost no zero
+	}
+	if why == "" && day.AddMonths(1).Before(last) {
+		why = "看不出是哪个月，请写成 2026-03-02"
+	}
+	if why != "" && column == postFrom && r.isInEarlierYear(row.Cells[column].Text) {
+		return "" // the post holds from today either way
+	}
+	if why != "" {
+		row.Reject(column, "%s", why)
+		return ""
+	}
+	if column == postTo {
+		day = last
+	}
+	row.Cells[column] = table.Cell{Text: day.String()}
+	return day.String()
+}
+
+var leadingYear = regexp.MustCompile(`^(19|20)[0-9]{2}(\D|$)`)
+
+// isInEarlierYear reports whether a text begins with a year before the current one.
+func (r *reader) isInEarlierYear(text string) bool {
+	return leadingYear.MatchString(text) && text[:4] < r.known.Today[:4]
+}

@@ -27,23 +27,27 @@ var placeColumns = []int{unitParent, unitStreet, unitName, unitCommunity, unitDi
 
 // readPlace reads a row's place from its own cells. titled is the place that its titles name.
 func (r *reader) readPlace(row *table.Row, titled place) place {
-	p := place{column: unitName}
+	p, stated := place{column: unitName}, levels[row.Text(unitLevel)]
 	for _, column := range placeColumns {
 		names := r.splitPath(row.Cells[column])
+		if column == unitName && len(names) > 1 && row.Text(unitCode) != "" && stated != "" && row.Text(unitParent) != "" {
+			names = []string{row.Text(unitName)} // a unit that is fully described keeps its name as written
+		}
 		if column == unitStreet && p.level == procedure.Street {
 			continue
 		}
 		for i, name := range names {
 			withinUnit := cmp.Or(p.level, titled.level) != "" && p.level != procedure.District && !endsWith(p.name, "政府", "区委", "县委")
 			level := r.levelOf(name, withinUnit, column)
-			if stated := levels[row.Text(unitLevel)]; column == unitName && i == len(names)-1 && stated != "" && len(r.unitsNamed(name)) == 0 {
+			if column == unitName && len(names) == 1 && stated != "" {
 				level = stated
 			}
 			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) {
 				level = procedure.Community
 			}
 			// Beside a department or a street's own officer, a community is the one that the person looks after.
-			if column > unitName && i == 0 && p.column == unitName && (p.level == procedure.Department || p.level == procedure.Street && hasStreetTitle(row)) {
+			isSettled := p.column == unitName && (p.level == procedure.Department || p.level == procedure.Street && hasStreetTitle(row))
+			if isSettled && column != unitName && i == 0 {
 				level = ""
 			}
 			p.descend(name, level, column)
@@ -91,7 +95,8 @@ func (r *reader) splitPath(c table.Cell) (names []string) {
 		return nil
 	}
 	parts := pathSeparator.Split(secondPath.ReplaceAllString(c.Text, "$1"), -1)
-	isPath := slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool { return r.levelOf(part, false, unitName) != "" }) || strings.Contains(c.Text, "/")
+	isPath := strings.Contains(c.Text, "/") ||
+		slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool { return r.levelOf(part, false, unitName) != "" })
 	if len(r.unitsNamed(c.Text)) > 0 || !isPath {
 		parts = []string{c.Text}
 	}
@@ -119,7 +124,8 @@ func (r *reader) splitJoinedNames(name string) []string {
 		}
 	}
 	for _, joined := range []*regexp.Regexp{streetAndRest, townAndVillage, communityAndRest} {
-		if m := joined.FindStringSubmatch(trimBodySuffix(name)); m != nil && (joined != communityAndRest || levelByName(name, false) != procedure.Community) {
+		isWhole := joined == communityAndRest && levelByName(name, false) == procedure.Community
+		if m := joined.FindStringSubmatch(trimBodySuffix(name)); m != nil && !isWhole {
 			return append(m[1:2], r.splitJoinedNames(m[2])...)
 		}
 	}

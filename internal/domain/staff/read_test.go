@@ -63,6 +63,15 @@ func TestTableAsPeopleBringIt(t *testing.T) {
 	}
 }
 
+func TestAFullyDescribedUnitIsTakenAsWritten(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"星梧区财政局", "梧桐里街道执法大队", "科技/工信局", "槐荫社区"} {
+		r, err := Read("人员.csv", []byte(head+name+",D1,区级部门,星梧区,,,,,\n"), nil, known())
+		require.NoError(t, err)
+		require.Equal(t, []record.Unit{{Code: "D1", Name: name, Level: procedure.Department, Parent: "XW", Path: "/YT/XW/D1/", District: "XW"}}, r.Units)
+	}
+}
+
 func TestFaultsNameTheirCause(t *testing.T) {
 	t.Parallel()
 	for rows, want := range map[string]string{

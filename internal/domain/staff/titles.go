@@ -208,7 +208,8 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	}
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
-	q := table.Question{Column: r.table.Head(postRoles), About: identity.FoldName(t.text), Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
+	q := table.Question{Column: r.table.Head(postRoles), About: identity.FoldName(t.text),
+		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
 	if len(t.rows) > 0 {
 		q.Row = t.rows[0].Number
 		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？", t.levelName(), len(t.rows), cmp.Or(t.text, "没有写职务的人"))

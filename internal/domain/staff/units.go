@@ -17,7 +17,8 @@ import (
 var codePattern = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
 
 var parentLevel = map[procedure.Level]procedure.Level{
-	procedure.District: procedure.City, procedure.Department: procedure.District, procedure.Street: procedure.District, procedure.Community: procedure.Street,
+	procedure.District: procedure.City, procedure.Department: procedure.District,
+	procedure.Street: procedure.District, procedure.Community: procedure.Street,
 }
 
 // placeRows adds the new units of a table to the report, and returns the rows whose unit is known. The others are rejected, or wait
@@ -269,7 +270,8 @@ func (r *reader) explainFormerName(name string) string {
 	}
 	for _, code := range slices.Sorted(maps.Keys(r.before.Units)) {
 		u := r.known.Units[code]
-		if strings.HasPrefix(u.Path, r.known.Area) && slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool { return identity.SameName(f.Name, name) }) {
+		hadName := slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool { return identity.SameName(f.Name, name) })
+		if hadName && strings.HasPrefix(u.Path, r.known.Area) {
 			if u.MergedInto != "" {
 				return r.mergedMessage(u)
 			}

@@ -157,7 +157,8 @@ func (b *binaryWorkbook) convertText(stored *xls.Text) richText {
 				unstruck.WriteString(run.Text)
 			}
 		}
-		text = richText{whole: trimValue(stored.First + all.String()), plain: trimValue(stored.First + unstruck.String()), struck: trimValue(unstruck.String())}
+		text = richText{whole: trimValue(stored.First + all.String()), plain: trimValue(stored.First + unstruck.String()),
+			struck: trimValue(unstruck.String())}
 		b.texts[stored] = text
 	}
 	return text

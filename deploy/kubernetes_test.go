@@ -79,7 +79,7 @@ func TestManifestsAgreeWithCompose(t *testing.T) {
 		container := at(pod, "spec.containers")
 		require.Equal(t, fmt.Sprint(service.Image, service.Command), fmt.Sprint(at(container, "image"), at(container, "command")))
 		for key, value := range service.Environment {
-			if deref(value) != "" && key != "GONGZHI_PLAIN_HTTP" {
+			if deref(value) != "" && key != "GONGZHI_PLAIN_HTTP" && key != "SSL_CERT_DIR" { // both concern only Compose
 				require.Equal(t, *value, at(env, key), key)
 			}
 		}

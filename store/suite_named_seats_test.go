@@ -68,12 +68,12 @@ func testNamesakesInSentences(t *testing.T, b storetest.Bundle) {
 	}
 	hire(t.Context(), "maker", "张伟", "0201")
 	byMaker := record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{User: "maker", Unit: "0201"}, At: storetest.Now})
-	hire(byMaker, "zw1", "张伟", "0202")
-	hire(byMaker, "zw2", "张伟", "0202")
-	hire(byMaker, "zz", "李娜", "0202")
+	hire(byMaker, "zw1", "张伟", "0101")
+	hire(byMaker, "zw2", "张伟", "0101")
+	hire(byMaker, "zz", "李娜", "0101")
 
 	holders, err := b.Holders(t.Context(), record.HolderQuery{District: "XW", Day: calendar.DateOf(storetest.Now).String(),
-		Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtNamed, Units: procedure.ListUnits("0202"), Everyone: true}})
+		Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtNamed, Units: procedure.ListUnits("0101"), Everyone: true}})
 	require.NoError(t, err)
 	var awaited, warned []string
 	for _, h := range holders {

@@ -104,7 +104,7 @@ function Item({ item }: { item: Setup["items"][number] }) {
             ))}
           </ol>
         )}
-        {open && item.key === "address" && <HandbookLink page="settings#可以有的">手册：这一项怎样写</HandbookLink>}
+        {open && item.key === "address" && <HandbookLink page="settings#常用设置">手册：这一项怎样写</HandbookLink>}
         {open && item.key === "channels" && (
           <HandbookLink page="notifications#让邮件和机器人可用运维">手册：要填哪几项</HandbookLink>
         )}

@@ -76,6 +76,7 @@ func TestTablesOfOneImporter(t *testing.T) {
 		"spaces under an unknown heading": {"owners", "楼栋,房号,建筑面积,业主,证件号码,种类;1,101,80,陈一,#0,住宅;1,B1,13,林二,#1,车位", "", "1 heads, 80 of 93 m²", ""},
 		"spaces in a title":               {"owners", "车位业主名单;楼栋,房号,建筑面积,业主,证件号码;1,101,80,陈一,#0", "all:非住宅", "1 heads, 80 of 80 m²", ""},
 		"a title with two lists":          {"list", "社区职责和协助事项;序号,事项;1,调解纠纷", "all:职责", "duty", ""},
+		"a resettled estate":              {"households", "住址,户主,户籍地址;惠民搬迁新居1栋101室,陈一,示例县搬迁村8号;惠民搬迁新居1栋102室,林二,搬迁至示例小区", "none", "1 heads, 0 of 0 m²", ""},
 		"a price and a sum":               {"contract", contract + ",;,,,单价,合价;首期,2027-05-31,启动,50,5000", "", "5,000.00, in advance 0.00", ""},
 	} {
 		t.Run(name, func(t *testing.T) {

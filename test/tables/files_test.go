@@ -73,7 +73,7 @@ func TestFiles(t *testing.T) {
 		"p108e-owners.xlsx":     {total: "3 heads, 560 of 560 m²", bad: []int{4}},
 		"p109a-owners.xlsx":     {answers: "no", total: "3 heads, 240 of 240 m²"},
 		"p109b-owners.xlsx":     {answers: "each no yes", total: three},
-		"p110a-residents.xlsx":  {answers: "rows rows", total: "7 heads, 0 of 0 m²", subject: "徐建国"},
+		"p110a-residents.xlsx":  {answers: "column:户主姓名 rows rows", total: "7 heads, 0 of 0 m²", subject: "徐建国"},
 		"p110b-owners.xlsx":     {answers: "column:建筑面积（平方米）", total: "4 heads, 330 of 330 m²"},
 		"p111-households.xlsx":  {total: "72 heads, 0 of 0 m²"},
 		"p113a-owners.xlsx":     {total: "4 heads, 372 of 372 m²"},

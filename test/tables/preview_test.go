@@ -96,7 +96,7 @@ func TestChosenMeaningReplacesTheHeading(t *testing.T) {
 	i := importers["owners"]
 	f := i.clean().with("丈量", "81", "81", "81", "81").csv(t)
 	columns := i.readWith(t, f, nil).Grid.Sheets[0].Columns
-	got := i.readWith(t, f, map[string]string{columns[7].ID: columns[3].Meaning, columns[3].ID: table.NotImported})
+	got := i.readWith(t, f, map[string]string{columns[7].ID: columns[3].Meaning})
 	require.Empty(t, got.Questions)
 	require.Equal(t, "4 heads, 324 of 324 m²", got.total)
 	require.Equal(t, table.NotImported, got.Grid.Sheets[0].Columns[3].Meaning)

@@ -264,7 +264,7 @@ it("takes a voters' roll as a table, leaves out who may not vote, and is correct
     await p
       .getByLabel("选民名单文件")
       .setInputFiles({ name: "选民.csv", mimeType: "text/csv", buffer: Buffer.from(voters) });
-    await p.getByText("未满 18 周岁").waitFor();
+    await p.getByLabel("导入预览").getByText("未满 18 周岁").waitFor();
     await shot(p, "election-roll-report-wide");
     await p.getByRole("button", { name: "确认导入 3 人" }).click();
     await p.getByRole("button", { name: "除名 示例-林二" }).click();

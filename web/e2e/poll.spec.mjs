@@ -73,7 +73,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("tab", { name: "清册" }).click();
         await choose(page, page.getByRole("button", { name: "选择文件核对" }), roll({ spoilt: true }));
         await page.getByText("有 1 行不能使用").waitFor();
-        await page.locator(".bad-value", { hasText: "八十" }).waitFor();
+        await page.locator(".import-marked", { hasText: "八十" }).waitFor();
         await shot(page, `roll-${size}`);
         assert.ok(
           await page.getByRole("button", { name: /^确认导入/ }).isDisabled(),
@@ -81,7 +81,9 @@ for (const size of ["wide", "phone"]) {
         );
         assert.equal((await vote.ask(organiser, "GET", `/polls/${vote.number}/roll`)).versions.length, 0);
 
-        await choose(page, page.getByRole("button", { name: "选择文件核对" }), roll());
+        await page.locator(".import-marked button").click();
+        await page.keyboard.type("80");
+        await page.keyboard.press("Enter");
         await page.getByText("可用 15 行，合计 15 票，1,200.00 平方米").waitFor();
         await page.getByRole("button", { name: "确认导入 15 行" }).click();
         await told(page, "已导入为第 1 版");

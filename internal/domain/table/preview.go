@@ -113,6 +113,9 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		for _, i := range added {
 			v.Cells = append(v.Cells, gridCell(t.answerOn(b, r.line, ":"+addedColumn+t.Head(i))))
 		}
+		if len(own) == 0 && len(t.all) > 0 {
+			v.State, v.Result = stateLeft, []string{"没有读"}
+		}
 		for _, row := range own {
 			t.describeRow(&v, row)
 		}

@@ -77,9 +77,11 @@ func (r *Row) rejectUnusable(column int, why string) {
 	}
 }
 
-// Doubt marks a cell, or with column -1 the whole row, for the user to check. The row is still imported.
+// Doubt marks a cell, or with column -1 the whole row, for the user to check. The row is still imported. It keeps its first few doubts.
 func (r *Row) Doubt(column int, format string, args ...any) {
-	r.doubts = append(r.doubts, cellError{column: column, why: fmt.Sprintf(format, args...)})
+	if len(r.doubts) < maxListed {
+		r.doubts = append(r.doubts, cellError{column: column, why: fmt.Sprintf(format, args...)})
+	}
 }
 
 // isDoubtful reports whether the row is imported and has a doubt.

@@ -125,14 +125,14 @@ func (b *block) followsNames(at int) bool {
 }
 
 // rivalledColumn returns the required amount of the Spec for which the unused column at has other figures under a similar heading,
-// such as 实测建筑面积 beside 建筑面积, or -1.
+// such as 实测建筑面积 beside 建筑面积, or -1. A column that the user has chosen has no rival.
 func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 	b := blocks[0]
 	if c.kind != Amount || otherMeasure.MatchString(c.key) {
 		return -1
 	}
 	for i, column := range f.spec.Columns {
-		if !column.Required || column.Kind != Amount && column.Kind != Money || b.columns[i] == nil {
+		if !column.Required || column.Kind != Amount && column.Kind != Money || b.columns[i] == nil || b.chosen[b.columns[i][0]] {
 			continue
 		}
 		name := []rune(column.withoutUnit(column.Head))
@@ -234,7 +234,7 @@ func (f *finder) mayDecideRows(blocks, all []*block, at int, c *contents) bool {
 		return true
 	case c.kind != Text:
 		return false
-	case slices.ContainsFunc(c.values, countingText.MatchString), setsSheetApart(blocks, all, at):
+	case slices.ContainsFunc(c.values, func(v string) bool { return countingText.MatchString(v) && !isAlarming(v) }), setsSheetApart(blocks, all, at):
 		return true
 	}
 	return varied && (codes || countingHeading.MatchString(c.key) || slices.ContainsFunc(c.values, counts))

@@ -3,7 +3,8 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Checkbox } from "antd";
 import { Fragment, type ReactNode, useRef, useState } from "react";
 import { errorMessage } from "../api/errors";
-import { type Answers, Questions } from "./Questions";
+import { ImportGrid } from "./ImportGrid";
+import { type Answers, Assumptions, Questions } from "./Questions";
 import { type Summary, TableSummary } from "./TableSummary";
 
 /** An uploaded spreadsheet with the user's answers. */
@@ -37,8 +38,8 @@ interface Props<R> {
 }
 
 /**
- * Uploads a spreadsheet for a dry run, asks about ambiguities and shows the report. The import is stored only after the
- * user confirms it.
+ * Uploads a spreadsheet for a dry run, and shows it as a preview that the user edits. Each change is an answer, with which
+ * the server reads the file again. The import is stored only after the user confirms it.
  */
 export function FileImport<R extends Summary>({
   title,
@@ -53,28 +54,35 @@ export function FileImport<R extends Summary>({
   const input = useRef<HTMLInputElement>(null);
   const [read, setRead] = useState<Upload & { report: R }>();
   const [add, setAdd] = useState(false);
-  const [stale, setStale] = useState(false); // an answer was changed after the report
   const reading = useMutation({
     mutationFn: async (v: Upload) => ({ ...v, report: await check(v.file, v.answers, v.add) }),
-    onSuccess: (got) => {
-      setRead(got);
-      setStale(false);
-    },
   });
+  // Only the newest reading reports back. A change that the server refuses is dropped.
+  const send = (v: Upload) => reading.mutate(v, { onSuccess: setRead });
+  const answers = (reading.isPending ? reading.variables.answers : read?.answers) ?? {};
+  const answered = read?.report.questions.every((q) => q.answer);
   const choose = (file: File) => {
     setRead(undefined);
     // The same file, corrected: its questions need not be answered again.
-    reading.mutate({ file, add, answers: read?.file.name === file.name ? read.answers : {} });
+    send({ file, add, answers: read?.file.name === file.name ? answers : {} });
+  };
+  const answer = (id: string, value?: string) => {
+    const { [id]: _, ...others } = answers;
+    if (read) {
+      send({ file: read.file, add, answers: value === undefined ? others : { ...others, [id]: value } });
+    }
   };
   const done = () => {
+    reading.reset();
     setRead(undefined);
     setAdd(false);
   };
-  const open = stale || reading.isPending || read?.add !== add || read.report.questions.some((q) => !q.answer);
   return (
     <section className="panel panel-pad stack" aria-labelledby="import-title">
       <h2 id="import-title">{title}</h2>
-      <p className="muted">{hint}</p>
+      <p className="muted">
+        {read ? "各列的含义已经选好。不对的列或者格子，点一下就能改。确认以前什么都不保存。" : hint}
+      </p>
       <div className="row">
         <input
           ref={input}
@@ -91,7 +99,7 @@ export function FileImport<R extends Summary>({
           }}
         />
         <Button
-          type="primary"
+          type={read ? "default" : "primary"}
           icon={<UploadOutlined aria-hidden />}
           loading={reading.isPending}
           onClick={() => input.current?.click()}
@@ -108,31 +116,45 @@ export function FileImport<R extends Summary>({
           onChange={({ target: { checked } }) => {
             setAdd(checked);
             if (read) {
-              reading.mutate({ file: read.file, answers: read.answers, add: checked });
+              send({ file: read.file, answers, add: checked });
             }
           }}
         >
           {adding}
         </Checkbox>
       )}
-      <div aria-live="polite" className="stack">
-        {reading.error && <Alert type="warning" showIcon title={errorMessage(reading.error)} />}
-        {read && (
-          <Fragment key={read.file.name + read.file.lastModified}>
-            <h3>核对报告：{read.file.name}</h3>
-            <Questions
-              questions={read.report.questions}
-              busy={reading.isPending}
-              onChange={setStale}
-              onAnswered={(answers) =>
-                reading.mutate({ file: read.file, add, answers: { ...read.answers, ...answers } })
-              }
-            />
-            {!open && <TableSummary name={read.file.name} of={read.report} />}
-            {!open && children({ ...read, onDone: done })}
-          </Fragment>
-        )}
-      </div>
+      {reading.error && <Alert type="warning" showIcon title={errorMessage(reading.error)} />}
+      {read && (
+        <Fragment key={read.file.name + read.file.lastModified}>
+          <div className="row">
+            <h3 className="grow">核对：{read.file.name}</h3>
+            {Object.keys(answers).length > 0 && (
+              <Button type="link" onClick={() => send({ file: read.file, add, answers: {} })}>
+                撤销全部修改
+              </Button>
+            )}
+          </div>
+          <Questions questions={read.report.questions} answers={answers} onAnswer={answer} />
+          {answered && <Assumptions questions={aboutTheFile(read.report)} answers={answers} onAnswer={answer} />}
+          <ImportGrid grid={read.report.grid} assumed={read.report.assumed} answers={answers} onAnswer={answer} />
+          {answered && (
+            <fieldset
+              className="import-confirm stack"
+              aria-live="polite"
+              disabled={reading.isPending || read.add !== add}
+            >
+              <TableSummary name={read.file.name} of={read.report} />
+              {children({ ...read, onDone: done })}
+            </fieldset>
+          )}
+        </Fragment>
+      )}
     </section>
   );
+}
+
+/** The assumptions that no row of the preview offers. */
+function aboutTheFile({ grid, assumed }: Summary) {
+  const inRows = new Set(grid.sheets.flatMap((sheet) => sheet.rows.flatMap((row) => row.questions ?? [])));
+  return assumed.filter((q) => !inRows.has(q.id));
 }

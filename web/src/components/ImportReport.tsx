@@ -124,7 +124,7 @@ function missing(v: { good: number; bad: boolean; why: boolean }): string | unde
     return "没有可以导入的行。";
   }
   if (v.bad) {
-    return "请改好文件后重新选择，或者勾选略过。";
+    return "请在表里改好不能使用的行，或者勾选略过。";
   }
   return v.why ? "请写明更正了什么。" : undefined;
 }

@@ -1,5 +1,5 @@
 import { DownloadOutlined } from "@ant-design/icons";
-import { Alert, Button } from "antd";
+import { Alert } from "antd";
 import type { components } from "../api/schema";
 import type { Question } from "../api/types";
 
@@ -8,12 +8,13 @@ type S = components["schemas"];
 /** The part of an import's report that all imports share. */
 export interface Summary {
   questions: Question[];
-  preview: S["Preview"];
+  assumed: Question[];
+  grid: S["Grid"];
+  doubt_rows: number;
   bad: S["BadLine"][];
   bad_rows: number;
   left: S["Excluded"][];
   left_rows: number;
-  unused: string[];
   /** The list's report has each note as one text. */
   notes: (S["Note"] | string)[];
   /** An .xlsx file, in base64. */
@@ -22,14 +23,13 @@ export interface Summary {
 
 const xlsx = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-/** Shows how a spreadsheet was understood: its first rows, what was left out, and what was rejected. */
+/** Shows how a spreadsheet was understood: what was skipped or left out, and how many rows are marked. */
 export function TableSummary({ name, of }: { name: string; of: Summary }) {
   const notes = of.notes.map((n) => (typeof n === "string" ? n : placeOf(n) + n.text));
   return (
     <>
-      <Preview of={of.preview} />
       {notes.length > 0 && (
-        <details open={notes.length <= 10}>
+        <details open={notes.length <= 3}>
           <summary>文件是怎样读的（{notes.length}）</summary>
           <ul className="roll-notes">
             {notes.map((text) => (
@@ -38,9 +38,8 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
           </ul>
         </details>
       )}
-      {of.unused.length > 0 && <p className="muted">没有用到的栏目：{of.unused.join("、")}。</p>}
       {of.left_rows > 0 && (
-        <details open={of.left_rows <= 10}>
+        <details>
           <summary>
             不列入的行（{of.left_rows}
             {of.left.length < of.left_rows && `，列出前 ${of.left.length} 行`}）
@@ -55,27 +54,28 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
           </ul>
         </details>
       )}
+      {of.doubt_rows > 0 && (
+        <Alert type="warning" showIcon title={`有 ${of.doubt_rows} 行请您核对，已在表里标出；不改就照样导入`} />
+      )}
       {of.bad_rows > 0 && (
-        <>
-          <Alert
-            type="warning"
-            showIcon
-            title={`有 ${of.bad_rows} 行不能使用${of.bad.length < of.bad_rows ? `，列出前 ${of.bad.length} 处` : ""}`}
-          />
-          <BadCells caption="不能使用的行" cells={of.bad} />
-          {of.corrections && (
-            <div className="row">
-              <Button
-                icon={<DownloadOutlined aria-hidden />}
-                download={`${name.replace(/(（待改）)?\.[^.]*$/, "")}（待改）.xlsx`}
-                href={`data:${xlsx};base64,${of.corrections}`}
-              >
-                下载待改的表
-              </Button>
-              <span className="muted">第一列写着原因，改好以后照样选择它导入。</span>
-            </div>
-          )}
-        </>
+        <Alert
+          type="warning"
+          showIcon
+          title={`有 ${of.bad_rows} 行不能使用`}
+          description={
+            <>
+              点表里的格子改好，或者去掉这一行前面的勾。
+              {of.corrections && (
+                <a
+                  download={`${name.replace(/(（待改）)?\.[^.]*$/, "")}（待改）.xlsx`}
+                  href={`data:${xlsx};base64,${of.corrections}`}
+                >
+                  <DownloadOutlined aria-hidden /> 下载待改的表
+                </a>
+              )}
+            </>
+          }
+        />
       )}
     </>
   );
@@ -93,40 +93,6 @@ function RowNumber({ sheet, row }: { sheet?: string; row: number }) {
       {sheet ? `${sheet} · ` : ""}
       {row}
     </th>
-  );
-}
-
-function Preview({ of: { heads, rows } }: { of: Summary["preview"] }) {
-  if (rows.length === 0) {
-    return null;
-  }
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
-    <section className="table-scroll" tabIndex={0} aria-label="读到的前几行">
-      <table className="plain-table preview-table">
-        <caption>前 {rows.length} 行读成了这样，请对照原表看一遍</caption>
-        <thead>
-          <tr>
-            <th scope="col">行</th>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {head}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((r) => (
-            <tr key={`${r.sheet}:${r.row}:${r.cells.join()}`}>
-              <RowNumber {...r} />
-              {heads.map((head, i) => (
-                <td key={head}>{r.cells[i]}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
   );
 }
 

@@ -201,7 +201,7 @@ func TestRollQuestions(t *testing.T) {
 	w := pollstest.NewVoting(t)
 	w.Prepare()
 	n := "/polls/" + servertest.PollNumber + "/roll"
-	c, content := w.As("director"), []byte("编号,楼栋,建筑面积（平方米）,面积来源,业主姓名,证件号码\n1-1-101,1,80.00,登记簿,示例-业主甲,990101********0015\n")
+	c, content := w.As("director"), []byte("住宅和车位\n编号,楼栋,建筑面积（平方米）,面积来源,业主姓名,证件号码\n1-1-101,1,80.00,登记簿,示例-业主甲,990101********0015\n")
 	check := func(fields map[string]string) pollapi.RollReport {
 		return servertest.Read[pollapi.RollReport](t, c.Roll(n+"/check", "清册.csv", content, fields))
 	}
@@ -224,6 +224,15 @@ func TestRollQuestions(t *testing.T) {
 	require.Empty(t, check(nil).Questions[0].Answer, "nothing is remembered before the import")
 	require.Equal(t, 1, servertest.Read[ballot.RollVersion](t, c.Roll(n, "清册.csv", content, fields)).Version)
 	require.Equal(t, home.Value, check(nil).Questions[0].Answer, "the next file with these headings")
+}
+
+func TestRollOfAnotherCommunityIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	w := pollstest.NewVoting(t)
+	w.Prepare()
+	content := []byte("社区,编号,楼栋,建筑面积,业主姓名\n别处社区,1-1-101,1,80.00,示例-业主甲\n")
+	sent := w.As("director").Roll("/polls/"+servertest.PollNumber+"/roll", "清册.csv", content, map[string]string{"accept": "true"})
+	servertest.RefusedWith(t, sent, 422, "roll.questions")
 }
 
 // TestObjectionsNameNobodyToOthers: who objects is a person on the roll.

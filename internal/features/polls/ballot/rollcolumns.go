@@ -76,7 +76,7 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 		code.Note, code.Example = "居民的编号，全表不得重复", "0101-00001"
 		ids.Required, ids.Waiver, ids.Note = true, roll.NoNumbers, "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
 		all[fieldNames] = table.Column{Head: "姓名", Kind: table.Name, Required: true, Max: 60, Note: "年满十八周岁的居民，一人一行", Example: "示例-张一",
-			Also: []string{"居民姓名", "居民"}, Like: regexp.MustCompile(`^(人员|成员|家庭成员|住户|户主)姓名$|^名字$`)}
+			Also: []string{"居民姓名", "居民"}, Like: regexp.MustCompile(`^(人员|成员|家庭成员|住户)姓名$|^名字$`)}
 	default:
 		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(c))
 	}
@@ -161,7 +161,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldNames] = table.Column{Head: "业主姓名", Kind: table.Name, Several: true, Required: true, Max: 600, Note: "几个人之间用分号隔开；尚未出售的可以不填", Example: "示例-张一；示例-李二",
 		Also: []string{"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称", "所有权人", "所有权人姓名",
 			"房屋所有权人", "所有人", "房主", "房主姓名", "业主姓名名称"},
-		Like:  regexp.MustCompile(`^(买受人|购房人|购房者|客户|户主|住户|产权所有人|房屋产权人|不动产权利人)(姓名|名称)?$`),
+		Like:  regexp.MustCompile(`^(买受人|购房人|购房者|客户|户主|产权所有人|房屋产权人|不动产权利人)(姓名|名称)?$`),
 		More:  coOwnerHeadings("", "姓名"),
 		Means: table.Synonyms(map[string]string{unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有"})}
 	ids := &all[fieldIDs]

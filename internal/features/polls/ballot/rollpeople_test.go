@@ -84,7 +84,7 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 func TestOneHomeWithMoreWords(t *testing.T) {
 	t.Parallel()
 	home := func(code, building, room string, more ...string) row {
-		return owned(code, append([]string{"楼栋", building, "楼层", "", "房号", room, "证件号码", code}, more...)...)
+		return owned(code, append([]string{"楼栋", building, "楼层", "", "房号", room, "证件号码", "E" + code}, more...)...)
 	}
 	short := []row{home("1", "1", "101"), home("2", "1", "102"), home("3", "2", "101")}
 	for name, c := range map[string]struct {

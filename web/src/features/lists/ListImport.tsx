@@ -56,7 +56,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
   if (report.bad.length > 0) {
     return (
       <>
-        <p>这些行改好以前，整张表都不导入。改好后重新选择文件。</p>
+        <p>这些行改好以前，整张表都不导入。</p>
         <div className="row">
           <Button onClick={onDone}>不导入</Button>
         </div>

@@ -193,7 +193,7 @@ function Row({ of: v, busy, onGive, onTakeBack }: RowProps) {
       <div>
         <strong>{v.name}</strong> <span className="num muted">{v.no}</span>
         <div className="muted">
-          {v.group} {v.home} <span className="num">证件尾号 {v.id.slice(-4)}</span>
+          {v.group} {v.home} {v.id && <span className="num">证件尾号 {v.id.slice(-4)}</span>}
         </div>
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}

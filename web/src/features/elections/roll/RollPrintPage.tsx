@@ -49,7 +49,7 @@ export function Component() {
                     {people.map((v) => (
                       <li key={v.no}>
                         <span className="num">{v.no}</span> <strong>{v.name}</strong>{" "}
-                        <span className="num">尾号 {v.id.slice(-4)}</span>
+                        <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>
                       </li>
                     ))}
                   </ul>

@@ -92,7 +92,7 @@ export function ScheduleEditor({ lines, onChange }: Props) {
 
 function Report({ report, onDone, onTake }: CheckedFile<ContractSchedule> & { onTake: Props["onChange"] }) {
   if (report.bad.length > 0) {
-    return <p>这些行改好以前，整张表都不读入。改好后重新选择文件。</p>;
+    return <p>这些行改好以前，整张表都不读入。</p>;
   }
   return (
     <div className="row">

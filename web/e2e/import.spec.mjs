@@ -1,0 +1,59 @@
+// The preview of an import: an office's own table goes in as it is, and what is wrong is put right on the page.
+import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
+import { it } from "node:test";
+import { choose, enter, serving, shot, told } from "./browser.mjs";
+import { organiser, Vote } from "./vote.mjs";
+
+const at = serving();
+
+const fromRoot = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+for (const size of ["wide", "phone"]) {
+  it(`corrects a roll in its preview, and remembers what a column means (${size})`, async () => {
+    const vote = new Vote(at.url);
+    await vote.propose();
+    const rows = ["1,101,80,陈一,82,", "1,102,80,林二,八十二,", "1,103,80,周三,82,已过户", "1,104,80,吴四,82,周末在家"];
+    const head = size === "wide" ? "丈量" : "丈量数"; // the unit remembers the other one
+    const buffer = Buffer.from([`楼栋,房号,建筑面积,业主,${head},备注`, ...rows].join("\n"));
+    const own = { name: "丈量.csv", mimeType: "text/csv", buffer };
+    await at.visit(size, async (page) => {
+      await enter(page, organiser, `/polls/${vote.number}?tab=roll`);
+      await page.getByLabel("清册文件").setInputFiles(fromRoot("test/tables/testdata/ordinary/o01-property-list.xlsx"));
+      await page.getByText("可用 48 行，合计 48 票，4,844.64 平方米").waitFor();
+      await shot(page, `import-ordinary-${size}`);
+      await page.getByLabel("只看要核对的").check();
+      assert.equal(await page.locator(".import-grid tbody tr").count(), 3);
+
+      await page.getByLabel("清册文件").setInputFiles(own);
+      await page.getByText("有 1 处需要您说明").waitFor();
+      await shot(page, `import-asking-${size}`);
+      await page.getByLabel("导入第 4 行").click();
+      await page.getByText("可用 3 行，合计 3 票，240.00 平方米").waitFor();
+      await choose(page, page.getByLabel(`“${head}”导入为`), "建筑面积（平方米）");
+      await page.getByText("有 1 行不能使用").waitFor();
+      await page.getByRole("button", { name: /^修改第 3 行的丈量/ }).click();
+      await page.keyboard.type("82.5");
+      await shot(page, `import-editing-${size}`);
+      await page.keyboard.press("Enter");
+      await page.getByText("可用 3 行，合计 3 票，246.50 平方米").waitFor();
+      await choose(page, page.getByRole("combobox", { name: /周末在家/ }), "照样列入");
+      await page.getByText("请您核对").waitFor({ state: "hidden" });
+      await page.getByRole("button", { name: "确认导入 3 行" }).click();
+      await told(page, "已导入为第 1 版");
+
+      await page.getByLabel("清册文件").setInputFiles(own);
+      await page.locator(".import-bad .import-marked", { hasText: "八十二" }).waitFor();
+    });
+  });
+
+  it(`shows the posts that a staff table gives (${size})`, () =>
+    at.visit(size, async (page) => {
+      await enter(page, "admin.shui", "/admin/staff");
+      await page
+        .getByLabel("人员表文件")
+        .setInputFiles(fromRoot("internal/domain/staff/testdata/staff-as-written.xlsx"));
+      await page.getByRole("columnheader", { name: "导入后的岗位" }).waitFor();
+      await shot(page, `import-staff-${size}`);
+    }));
+}

@@ -9,7 +9,7 @@ import (
 )
 
 // TestOrdinaryTables reads tables as offices keep them. Each goes in whole and with at most two questions. Where one is answered keep,
-// the file names another community than the one that imports it.
+// the file names another community than the one that imports it. The staff tables need a district, and are tested in package staff.
 func TestOrdinaryTables(t *testing.T) {
 	t.Parallel()
 	const (
@@ -53,9 +53,6 @@ func TestOrdinaryTables(t *testing.T) {
 	files, err := os.ReadDir("testdata/ordinary")
 	require.NoError(t, err)
 	for _, f := range files {
-		if strings.HasPrefix(f.Name(), "s") { // the staff tables need a district, and have their own test
-			continue
-		}
 		t.Run(f.Name(), func(t *testing.T) {
 			t.Parallel()
 			want := tables[strings.TrimSuffix(f.Name(), ".xlsx")]

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -19,40 +18,54 @@ type tableFile struct {
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
-// numberedQuestions returns what --answer counts: the questions, then the assumptions.
-func numberedQuestions(s table.Summary) []table.Question {
-	return slices.Concat(s.Questions, s.Assumed)
-}
+// assumptionKey precedes the number of an assumption in --answer. A script that answers the questions of an earlier release by their
+// numbers thus never changes an assumption.
+const assumptionKey = "a"
 
 // readWithAnswers calls the table parser once repeatedly, adding the answers from f.answers to its questions, until no answer is new.
-// It refuses answers that were written for more questions than the file raises, because they may belong to other ones.
+// A file without questions needs no answers. Otherwise a surplus answer is refused, because the others may then belong to other
+// questions too.
 func (f tableFile) readWithAnswers(once func(answers map[string]string) (table.Summary, error)) error {
-	answers, numbers := map[string]string{}, map[string]bool{}
+	answers, used := map[string]string{}, map[string]bool{}
 	for {
 		s, err := once(answers)
 		if err != nil {
 			return err
 		}
-		before := len(answers)
-		for i, q := range numberedQuestions(s) {
-			number := strconv.Itoa(i + 1)
-			choice, given := f.answers[number]
-			if !given || numbers[number] || i >= len(s.Questions) && table.CountUnanswered(s.Questions) > 0 {
-				continue // an answer may bring further questions, which come before the assumptions
-			}
-			if choice < 1 || choice > len(q.Choices) {
-				return fmt.Errorf("第 %d 问有 %d 项可选，没有第 %d 项", i+1, len(q.Choices), choice)
-			}
-			answers[q.ID], numbers[number] = q.Choices[choice-1].Value, true
+		before, open := len(used), table.CountUnanswered(s.Questions)
+		if err := f.addAnswers(answers, used, "", s.Questions); err != nil {
+			return err
 		}
-		if len(answers) > before {
+		if open == 0 { // an answer may bring further assumptions
+			if err := f.addAnswers(answers, used, assumptionKey, s.Assumed); err != nil {
+				return err
+			}
+		}
+		if len(used) > before {
 			continue
 		}
-		if len(answers) > 0 && len(numbers) < len(f.answers) && table.CountUnanswered(s.Questions) == 0 {
-			return fmt.Errorf("回答了 %d 问，这张表只有 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(f.answers), len(numberedQuestions(s)))
+		if len(used) > 0 && len(used) < len(f.answers) && open == 0 {
+			return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(f.answers), len(used))
 		}
 		return nil
 	}
+}
+
+// addAnswers adds to answers those of f that name one of questions by prefix and its number, and notes their keys in used.
+func (f tableFile) addAnswers(answers map[string]string, used map[string]bool, prefix string, questions []table.Question) error {
+	for i, q := range questions {
+		key := prefix + strconv.Itoa(i+1)
+		choice, given := f.answers[key]
+		if !given || used[key] {
+			continue
+		}
+		if choice < 1 || choice > len(q.Choices) {
+			return fmt.Errorf("第 %s 问有 %d 项可选，没有第 %d 项", key, len(q.Choices), choice)
+		}
+		answers[q.ID] = q.Choices[choice-1].Value
+		used[key] = true
+	}
+	return nil
 }
 
 // printSummaryOrRefuse prints how a table was read, and returns an error if the table has open questions or rejected rows.
@@ -67,7 +80,7 @@ func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 		return fmt.Errorf("表里有 %d 处须先改好，没有导入", len(s.Bad))
 	}
 	for i, q := range s.Assumed {
-		fmt.Fprintf(out, "第 %d 问（可以不答）：%s\n", len(s.Questions)+i+1, q.Text)
+		fmt.Fprintf(out, "第 %s%d 问（可以不答）：%s\n", assumptionKey, i+1, q.Text)
 		printChoices(out, q)
 	}
 	for _, d := range s.Doubts {

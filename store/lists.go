@@ -137,8 +137,8 @@ func (s *Store) AllocateListVersion(
 	return version, base, err
 }
 
-// errAlreadyAllocated rolls the counter back when the key had its version already.
-var errAlreadyAllocated = errors.New("list version was given before")
+// errAlreadyAllocated rolls a counter back when the key had its number already.
+var errAlreadyAllocated = errors.New("the number was given before")
 
 // newestVersion returns the newest allocated or published version before (year, n), or "".
 func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {

@@ -66,6 +66,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Restore/Numbers":             testRestoreSkipsNumbers,
 		"Restore/CaseKeys":            testCaseKeys,
 		"Start/Rejected":              testRejectedTitled,
+		"Documents/Numbers":           testDocumentNumbers,
 		"Start/Claims":                testStartClaims,
 		"Start/PendingCounts":         testPendingCounts,
 		"Start/Reapply":               testStartReapply,

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"io"
 	"log/slog"
+	"sync"
 	"time"
 
 	"gongzhi/calendar"
@@ -27,6 +28,7 @@ type Service struct {
 	People    People
 	Lists     Lists
 	Templates Templates
+	Serials   Serials
 	Commands  Commands
 	Drafts    Drafts
 	Files     Files
@@ -47,6 +49,8 @@ type Service struct {
 	Logger *slog.Logger
 
 	pinnedRules pinnedCache
+	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
+	wordOnlyTemplates sync.Map
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is internal. Methods that take
@@ -125,6 +129,12 @@ type Templates interface {
 	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
 	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
 	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
+}
+
+// Serials numbers documents (发文字号).
+type Serials interface {
+	// NumberDocument returns a document's number. At the first call for it, it takes the next number of the series.
+	NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error)
 }
 
 // Definitions reads published definitions.

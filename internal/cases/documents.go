@@ -24,6 +24,7 @@ type DocumentView struct {
 	Used      bool      `json:"used,omitempty" doc:"it has served its purpose: with at it remains as a specimen, without it is no longer printed"`
 	// NewerTemplate tells the console to offer the choice between the two templates.
 	NewerTemplate bool `json:"newer_template,omitempty" doc:"the district has changed the template since the act"`
+	WordOnly      bool `json:"word_only,omitempty" doc:"a browser cannot print the template of the act, so offer only the Word file"`
 }
 
 // DocumentKind returns a kind of document by its key.
@@ -112,6 +113,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
 		if d.Exists() {
 			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
+			v.WordOnly = s.isWordOnly(ctx, k, templates.InForce(k.Key, d.At))
 		}
 		views = append(views, v)
 	})

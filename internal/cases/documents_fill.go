@@ -1,10 +1,12 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/noticedoc"
@@ -19,48 +21,98 @@ func (m Loaded) scopedContext(ctx context.Context) context.Context {
 // printer fills documents of one kind into a file, and opens each version of a template once.
 type printer struct {
 	document.File
-	templates Templates
-	kind      document.Kind
-	current   bool
-	opened    map[document.TemplateVersion]*document.Template
+	service *Service
+	kind    document.Kind
+	current bool
+	opened  map[document.TemplateVersion]*document.Template
 }
 
 // newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at each document's date.
 func (s *Service) newPrinter(k document.Kind, current bool) *printer {
-	return &printer{templates: s.Templates, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
+	return &printer{service: s, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }
 
-// addDocument loads the data of a case's document and appends the rendered document to the file.
+// addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of its date or,
+// with p.current, that of today.
 func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
 	data, err := d.Data(ctx)
 	if err != nil {
 		return err
 	}
-	return p.render(ctx, c.District, document.Head{Number: c.Number, Day: d.At}, data)
-}
-
-// render appends data to the file, rendered with the district's template of head.Day or, with p.current, that of today.
-func (p *printer) render(ctx context.Context, district string, head document.Head, data any) error {
-	versions, err := p.templates.DocumentTemplates(ctx, district)
+	versions, err := p.service.Templates.DocumentTemplates(ctx, c.District)
 	if err != nil {
 		return err
 	}
-	at := head.Day
+	at := d.At
 	if p.current {
 		at = time.Time{}
 	}
 	version := versions.InForce(p.kind.Key, at)
 	if p.opened[version] == nil {
-		content, err := p.templates.DocumentTemplateFile(ctx, version)
-		if err != nil {
+		if p.opened[version], err = p.service.openTemplate(ctx, p.kind, version); err != nil {
 			return err
 		}
-		if p.opened[version], err = p.kind.Open(content); err != nil {
-			return fmt.Errorf("open the template %s of %s: %w", p.kind.Key, district, err)
-		}
+	}
+	head, err := p.buildHead(ctx, p.opened[version], c, d, data)
+	if err != nil {
+		return err
 	}
 	p.Add(p.opened[version], head, data)
 	return nil
+}
+
+// buildHead returns the common placeholders of a document. The document takes a number only if its template t prints one.
+func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.Case, d document.Document[any], data any) (document.Head, error) {
+	head := document.Head{Number: c.Number, Day: d.At}
+	if !t.NamesIssuer() {
+		return head, nil
+	}
+	units, err := p.service.Access.Units(ctx)
+	if err != nil {
+		return head, err
+	}
+	events, err := p.service.Reader.Events(ctx, c.Number, 0, 0)
+	if err != nil {
+		return head, err
+	}
+	head.SetIssuer(data, events, units)
+	head.Issuer = cmp.Or(head.Issuer, units[cmp.Or(c.Unit, c.District)].NameAt(d.At))
+	mark, numbered := t.SerialMark(head.Issuer)
+	series := document.Series{District: c.District, Mark: mark, Year: calendar.DateOf(d.At).Year}
+	head.Serial = series.Format(0)
+	if numbered && !d.Draft {
+		head.Serial, err = p.service.Serials.NumberDocument(ctx, document.Identity{Case: c.Number, Kind: p.kind.Key, ID: d.ID}, series)
+	}
+	return head, err
+}
+
+func (s *Service) openTemplate(ctx context.Context, k document.Kind, version document.TemplateVersion) (*document.Template, error) {
+	content, err := s.Templates.DocumentTemplateFile(ctx, version)
+	if err != nil {
+		return nil, err
+	}
+	t, err := k.Open(content)
+	if err != nil {
+		return nil, fmt.Errorf("open the template %s of %s: %w", k.Key, version.District, err)
+	}
+	return t, nil
+}
+
+// isWordOnly reports whether a browser cannot print a version of a template. One that does not open counts as printable: the attempt
+// to print then reports why.
+func (s *Service) isWordOnly(ctx context.Context, k document.Kind, version document.TemplateVersion) bool {
+	if version.Builtin() {
+		return false
+	}
+	if known, ok := s.wordOnlyTemplates.Load(version); ok {
+		return known == true
+	}
+	t, err := s.openTemplate(ctx, k, version)
+	if err != nil {
+		return false
+	}
+	s.wordOnlyTemplates.Store(version, len(t.Limits) > 0)
+	return len(t.Limits) > 0
 }
 
 // FillNotice renders a notice for print, with link, which may be empty, as its QR code. A notice is public, so no scope applies.
@@ -75,7 +127,8 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	}
 	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
-	return &p.File, p.render(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
+	d := document.Document[any]{ID: noticedoc.DocumentID(n), At: n.From, Draft: n.ID == "", Data: func(context.Context) (any, error) { return sheet, nil }}
+	return &p.File, p.addDocument(ctx, record.Case{Number: n.Case, District: n.District}, d)
 }
 
 // FillIssued renders a document that a module issues to a person outside the console. It checks no permission: the module must.

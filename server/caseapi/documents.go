@@ -33,9 +33,9 @@ func (s *Service) documentRoutes() []rest.Route {
 		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板", rest.Bind(s.downloadTemplate)),
 		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板", rest.Bind(s.previewTemplate)),
 		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对", rest.Bind(s.checkTemplate)).WithoutKey().
-			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览。"),
+			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览，写明网页显示不了的和改动过的内容。"),
 		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板", rest.Once(s.uploadTemplate)).
-			Described("用于此后成文的文书。保存的文件去掉了链接、页码以外的域、批注和作者。"),
+			Described("用于此后成文的文书。保存的文件去掉了链接、批注、作者和会取别处内容的域。"),
 		rest.Delete(templates+"/{kind}", "resetDocumentTemplate", access.Administers, "恢复内置的文书模板", rest.Once(s.resetTemplate)),
 	}
 }

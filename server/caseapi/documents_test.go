@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/domain/archive"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/domain/document/docx"
 	"gongzhi/internal/domain/document/markup"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -163,6 +164,52 @@ func TestADistrictReplacesATemplate(t *testing.T) {
 	require.Equal(t, []int{1, 1}, []int{strings.Count(log, "更换文书模板"), strings.Count(log, "恢复内置的文书模板")})
 	err := w.AddDocumentTemplate(t.Context(), document.TemplateVersion{District: "XW", Kind: "approval", Version: 2}, nil, record.AuditEntry{})
 	require.Equal(t, "template.moved", procedure.AsError(err).Code)
+}
+
+func TestEachPaperKeepsItsOwnNumber(t *testing.T) {
+	t.Parallel()
+	const receiptPath = "/districts/XW/document-templates/receipt"
+	w := servertest.NewVote(t)
+	admin := w.As("admin")
+	issue := func() string {
+		w.After(time.Minute)
+		w.Record(servertest.PollNumber, procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
+		return wordText(t, w.As("director").Do(http.MethodGet, "/documents/receipt/docx?case="+servertest.PollNumber, nil))
+	}
+	require.NotContains(t, issue(), "〔", "the plain template takes no number")
+
+	redHead := admin.Do(http.MethodGet, receiptPath+"/docx?red_head=true", nil).Body.Bytes()
+	require.Contains(t, servertest.Read[caseapi.DocumentSample](t, admin.Roll(receiptPath+"/check", "红头.docx", redHead, nil)).HTML, "示例社区〔2026〕1号")
+	servertest.Expect(t, http.StatusOK, admin.Roll(receiptPath, "红头.docx", redHead, nil))
+	first := issue()
+	require.Regexp(t, `^槐荫社区居民委员会文件\n槐荫社区〔2026〕1号 \| 签发人：\S+\n`, first)
+	require.Equal(t, first, wordText(t, w.As("auditor").Do(http.MethodGet, "/documents/receipt/docx?case="+servertest.PollNumber, nil)))
+	require.Contains(t, issue(), "槐荫社区〔2026〕2号")
+
+	servertest.Expect(t, http.StatusOK, admin.Roll(receiptPath, "函.docx", wordFile(t, "{{发文字号：槐居函}} {{回执编号}}{{正文}}{{社区}}"), nil))
+	require.Contains(t, issue(), "槐居函〔2026〕1号")
+	servertest.RefusedWith(t, admin.Do(http.MethodGet, approvalPath+"/docx?red_head=true", nil), 404, "template.version")
+}
+
+func TestATemplateThatABrowserCannotPrintIsOfferedAsWordOnly(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	file, err := markup.Compile("星办发〔2026〕1号\n{{办理情况}}{{#栏目}}{{内容}}{{/栏目}}{{#意见}}{{内容}}{{/意见}}")
+	require.NoError(t, err)
+	file.Sections[0].Body.Kids[0].Add(docx.New("w:r").Add(docx.New("w:drawing").Add(docx.New("wp:anchor"))))
+	isWordOnly := func() bool {
+		return servertest.Read[caseapi.DocumentList](t, w.As("clerk").Do(http.MethodGet, "/documents?case="+admissionCase, nil)).Items[0].WordOnly
+	}
+	require.False(t, isWordOnly())
+
+	stored := document.TemplateVersion{District: "XW", Kind: "approval", Version: 1, Name: "红头.docx", At: w.Now.AddDate(-1, 0, 0)}
+	require.NoError(t, w.AddDocumentTemplate(t.Context(), stored, file.Bytes(), record.AuditEntry{}))
+	require.True(t, isWordOnly(), "it is derived from the stored file, whenever that was uploaded")
+	require.Contains(t, w.As("clerk").Do(http.MethodGet, "/documents/approval/html?case="+admissionCase, nil).Body.String(), `<div class="limits">`)
+
+	uploaded := servertest.Read[document.TemplateVersion](t, w.As("admin").Roll(approvalPath, "红头.docx", file.Bytes(), nil)).Review
+	require.Equal(t, []string{"浮动的图片、文本框或线条"}, uploaded.WordOnly)
+	require.Len(t, uploaded.Notes, 1, "the typed number")
 }
 
 func TestDocumentsJoinTheArchive(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/document/docx"
@@ -44,6 +45,7 @@ type DocumentKind struct {
 	Procedures   []string                   `json:"procedures" doc:"their names; empty: any"`
 	Placeholders []Placeholder              `json:"placeholders"`
 	Versions     []document.TemplateVersion `json:"versions" doc:"newest first; the first is in force. Empty: the built-in template"`
+	RedHead      bool                       `json:"red_head,omitempty" doc:"it has a built-in red-head layout, which can be downloaded and then uploaded"`
 }
 
 // Placeholder is a placeholder of a template. Those inside a list or a group follow it, one level deeper.
@@ -58,6 +60,7 @@ type Placeholder struct {
 // DocumentSample is a template filled with sample data.
 type DocumentSample struct {
 	HTML string `json:"html"`
+	document.TemplateReview
 }
 
 // TemplatePath names a district's template.
@@ -72,7 +75,8 @@ type templatesInput struct {
 
 type templateVersionInput struct {
 	TemplatePath
-	Version int `query:"version" minimum:"0" doc:"0: the built-in template"`
+	Version int  `query:"version" minimum:"0" doc:"0: the built-in template"`
+	RedHead bool `query:"red_head" doc:"the built-in red-head layout (GB/T 9704) in place of a version"`
 }
 
 type templateUploadInput struct {
@@ -114,7 +118,8 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 		if err != nil {
 			return nil, err
 		}
-		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: flattenPlaceholders(append(own, common...), 0), Versions: []document.TemplateVersion{}}
+		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: flattenPlaceholders(append(own, common...), 0),
+			Versions: []document.TemplateVersion{}, RedHead: k.RedHeadText != ""}
 		for _, kind := range k.Procedures {
 			if p, offered := s.Cases.Procedure(kind); offered {
 				v.Procedures = append(v.Procedures, p.Name)
@@ -165,7 +170,9 @@ func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionIn
 	i := slices.IndexFunc(t.versions, func(v document.TemplateVersion) bool { return v.Kind == in.Kind && v.Version == in.Version })
 	var content []byte
 	switch {
-	case i < 0 && in.Version > 0:
+	case in.RedHead && t.kind.RedHeadText != "":
+		content, err = t.kind.RedHead()
+	case in.RedHead, i < 0 && in.Version > 0:
 		err = procedure.Errorf(procedure.NotFound, "template.version", "没有这一版模板。")
 	case i < 0 || t.versions[i].Builtin():
 		content, err = t.kind.Builtin()
@@ -186,50 +193,63 @@ func (s *Service) previewTemplate(ctx context.Context, in *templateVersionInput)
 	if err != nil {
 		return nil, err
 	}
-	return streamHTML(s.fillWithSample(kind, content))
-}
-
-func (s *Service) fillWithSample(kind document.Kind, content []byte) (*document.File, error) {
 	template, err := kind.Open(content)
 	if err != nil {
 		return nil, err
 	}
+	return streamHTML(s.fillWithSample(kind, template), nil)
+}
+
+func (s *Service) fillWithSample(kind document.Kind, template *document.Template) *document.File {
+	head := document.Head{Number: "示例-2026-001", Day: s.Clock.Now(), Signer: "丁一"}
+	head.SetIssuer(kind.Sample, nil, nil)
+	head.Issuer = cmp.Or(head.Issuer, "示例街道")
+	mark, _ := template.SerialMark(head.Issuer)
+	head.Serial = document.Series{Mark: mark, Year: calendar.DateOf(head.Day).Year}.Format(1)
 	file := &document.File{Title: kind.Title + "（示例）"}
-	file.Add(template, document.Head{Number: "示例-2026-001", Day: s.Clock.Now()}, kind.Sample)
-	return file, nil
+	file.Add(template, head, kind.Sample)
+	return file
+}
+
+// templateUpload is an uploaded template that has been accepted, with the name of its file.
+type templateUpload struct {
+	districtTemplate
+	document.Upload
+	name string
 }
 
 // readTemplateUpload validates an uploaded template and returns it as it would be stored.
-func (s *Service) readTemplateUpload(ctx context.Context, in *templateUploadInput) (t districtTemplate, file rest.FormFile, err error) {
-	if t, err = s.findDistrictTemplate(ctx, in.TemplatePath); err != nil {
-		return t, file, err
+func (s *Service) readTemplateUpload(ctx context.Context, in *templateUploadInput) (u templateUpload, err error) {
+	if u.districtTemplate, err = s.findDistrictTemplate(ctx, in.TemplatePath); err != nil {
+		return u, err
 	}
-	if file, err = rest.NamedUpload(in.RawBody.Data().File, docx.MaxBytes); err != nil {
-		return t, file, err
+	file, err := rest.NamedUpload(in.RawBody.Data().File, docx.MaxBytes)
+	if err != nil {
+		return u, err
 	}
-	file.Content, err = t.kind.Accept(file.Content)
-	return t, file, err
+	u.name = file.Name
+	u.Upload, err = u.kind.Accept(file.Content)
+	return u, err
 }
 
 // checkTemplate validates an uploaded template and returns it filled with sample data. Nothing is stored.
 func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[DocumentSample], error) {
-	t, file, err := s.readTemplateUpload(ctx, in)
+	u, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	filled, err := s.fillWithSample(t.kind, file.Content)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(DocumentSample{filled.HTML()}), nil
+	return rest.Answer(DocumentSample{s.fillWithSample(u.kind, u.Template).HTML(), u.Review()}), nil
 }
 
 func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[document.TemplateVersion], error) {
-	t, file, err := s.readTemplateUpload(ctx, in)
+	u, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	return s.addVersion(ctx, t, "更换文书模板", file)
+	added, err := s.addVersion(ctx, u.districtTemplate, "更换文书模板", rest.FormFile{Name: u.name, Content: u.Content})
+	review := u.Review()
+	added.Body.Review = &review
+	return added, err
 }
 
 // resetTemplate puts the built-in template back in force.

@@ -103,7 +103,7 @@ func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterCho
 		return nil, err
 	}
 	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), desk.Case,
-		document.Document[any]{Title: d.Title, At: d.At, Data: func(context.Context) (any, error) { return text, nil }})
+		document.Document[any]{ID: d.ID, Title: d.Title, At: d.At, Data: func(context.Context) (any, error) { return text, nil }})
 	if err != nil {
 		return nil, err
 	}

@@ -117,7 +117,7 @@ var (
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.
-var wordLines = strings.NewReplacer("</w:p></w:tc>", "｜", "</w:p>", "\n", "</w:tr>", "\n", "<w:br/>", "\n")
+var wordLines = strings.NewReplacer("</w:p></w:tc>", "｜", "</w:p>", "\n", "</w:tr>", "\n")
 
 // readSentences returns the sentences of a Word file, without its history of the form, which keeps the slip.
 func readSentences(file []byte) []string {

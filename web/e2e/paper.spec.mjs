@@ -185,4 +185,23 @@ describe("the receipt of a refusal", () => {
       await page.getByText("槐荫社区居民委员会（盖章）").waitFor();
     });
   });
+
+  it("gets a red head with a number of its own, once the district has chosen that layout", async () => {
+    await at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", "/admin/documents?kind=receipt");
+      await page.getByRole("button", { name: "改用红头式样" }).click();
+      await page.getByRole("button", { name: "启用这份模板" }).click();
+      await page.getByText("现在用的是“红头式样.docx”").waitFor();
+      await shot(page, "red-head-template");
+    });
+    const form = { matter: "商户扫码率 95%", department: "XW-SWJ" };
+    const { number } = await play.ask("sq0101.tao", "POST", "/cases", { kind: "refusal", form });
+    await at.visit("wide", async (page) => {
+      await enter(page, "sq0101.tao", `/cases/${number}/print`);
+      await page.getByText("槐荫社区居民委员会文件").waitFor();
+      await page.getByText(/^槐荫社区〔\d{4}〕1号$/).waitFor();
+      const paper = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
+      assert.deepEqual([paper.pages, paper.size], [1, [595, 842]], "the receipt is not one sheet of A4");
+    });
+  });
 });

@@ -21,6 +21,13 @@ import (
 //go:embed letter.txt
 var letterTemplate string
 
+const letterRedHead = `[center bold red] {{#效力说明}}{{效力说明}}{{/效力说明}}
+# [after=29] {{标题}}
+[left] {{#致}}{{致}}{{/致}}
+{{#正文}}
+[indent] {{本项}}
+{{/正文}}`
+
 // LetterText holds the placeholders of a letter that a definition has issued.
 type LetterText struct {
 	Title      string   `doc:"标题,required" help:"文书的标题"`
@@ -31,13 +38,16 @@ type LetterText struct {
 	Standing   string   `doc:"效力说明,required" help:"已被替换、替换了哪一份，或者保密内容已经删除；平常是空的"`
 }
 
+// IssuerName returns the body that signs the letter.
+func (l LetterText) IssuerName() string { return l.Signed }
+
 // Filings reads every version of a case's form, with its private fields.
 type Filings func(ctx context.Context, number string) (record.Filing, error)
 
 // Letters returns the document kind of the letters that defined procedures issue.
 func Letters(filings Filings) document.Kind {
 	return document.Define(document.Spec[LetterText]{
-		Key: "letter", Title: "决定书、告知书、批复", Template: letterTemplate, OnePage: true,
+		Key: "letter", Title: "决定书、告知书、批复", Template: letterTemplate, RedHeadText: letterRedHead, OnePage: true,
 		Sample: LetterText{Title: "受理回执", No: "XW-SQ-2026-001-1", To: "丁一：", Paragraphs: []string{"您的申请已经受理。", "特此告知。"}, Signed: "示例街道办事处"},
 		List: func(_ context.Context, c document.Case) (all []document.Document[LetterText], _ error) {
 			letters, err := LettersOf(c)

@@ -13,6 +13,11 @@ import (
 //go:embed receipt.txt
 var receiptTemplate string
 
+const receiptRedHead = `# [after=29] 拒绝回执
+[indent] {{正文}}
+[indent] {{#说明}}说明：{{说明}}{{/说明}}
+[indent] 本回执编号{{回执编号}}，由{{社区}}{{经办人}}经办。`
+
 type receipt struct {
 	No        string `doc:"回执编号,required" help:"回执的编号"`
 	Text      string `doc:"正文,required" help:"拒绝的是什么工作，依据是什么"`
@@ -23,10 +28,13 @@ type receipt struct {
 	Hash      string `doc:"记录摘要" help:"那一条记录的摘要，用来核验"`
 }
 
+// IssuerName returns the community's committee.
+func (r receipt) IssuerName() string { return r.Community + "居民委员会" }
+
 // Receipt returns the document kind of the receipt with which a community refuses work (拒绝回执).
 func Receipt() document.Kind {
 	return document.Define(document.Spec[receipt]{
-		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, OnePage: true, List: listReceipts,
+		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, RedHeadText: receiptRedHead, OnePage: true, List: listReceipts,
 		Sample: receipt{No: "XW-JJ-2026-001", Text: "“商户扫码率”属于负面清单第20项，本社区不予承担。", Remark: "已电话告知。", Community: "示例社区", Clerk: "丁一", Seq: 2},
 	})
 }

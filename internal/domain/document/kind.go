@@ -25,6 +25,8 @@ type Spec[T any] struct {
 	Procedures []procedure.Kind
 	// Template is the markup of the built-in template.
 	Template string
+	// RedHeadText is the markup of the title and text in the layout of an official document. Empty means that the kind has none.
+	RedHeadText string
 	// Sample fills the preview of a template.
 	Sample T
 	// OnePage sets a document that is a little longer than a page in a smaller size.
@@ -50,6 +52,8 @@ type Document[T any] struct {
 	// Used means that the document has served its purpose. With Data it remains as a specimen, which is not printed with documents
 	// that are still to be used.
 	Used bool
+	// Draft means that the document has not been issued, so that it takes no number (发文字号).
+	Draft bool
 	// Data reads the values of the placeholders. It is nil while the document does not exist.
 	Data func(context.Context) (T, error)
 }
@@ -90,7 +94,7 @@ func Define[T any](s Spec[T]) Kind {
 		found, err := s.List(ctx, c)
 		all := make([]Document[any], len(found))
 		for i, d := range found {
-			all[i] = Document[any]{ID: d.ID, Title: cmp.Or(d.Title, s.Title), At: d.At, WaitsFor: d.WaitsFor, Used: d.Used}
+			all[i] = Document[any]{ID: d.ID, Title: cmp.Or(d.Title, s.Title), At: d.At, WaitsFor: d.WaitsFor, Used: d.Used, Draft: d.Draft}
 			if d.Exists() {
 				all[i].Data = func(ctx context.Context) (any, error) { return d.Data(ctx) }
 			}
@@ -98,7 +102,7 @@ func Define[T any](s Spec[T]) Kind {
 		return all, err
 	}
 	return Kind{data: reflect.TypeFor[T](), Spec: Spec[any]{Key: s.Key, Title: s.Title, Procedures: s.Procedures, Template: s.Template,
-		Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
+		RedHeadText: s.RedHeadText, Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
 }
 
 // Allows returns nil if the user of ctx may read the case's documents of this kind, and otherwise the refusal.

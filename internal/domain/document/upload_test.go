@@ -156,15 +156,16 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 	k := kindOf("")
 	stored, err := k.Accept(upload(t, edited, editedParts()))
 	require.NoError(t, err)
-	file := documenttest.Fill(t, k, stored, sample())
-	require.Equal(t, "潮声社区\n链接旧值\n（一）甲\n（二）乙\n框潮声社区", documenttest.TextOf(t, file.Word()))
+	file := documenttest.Fill(t, k, stored.Content, sample())
+	require.Equal(t, "潮声社区\n链接旧值\n甲\n乙\n框潮声社区", documenttest.TextOf(t, file.Word()))
 	page := file.HTML()
-	require.Equal(t, "潮声社区链接旧值（一）甲（二）乙框潮声社区", shown(t, page))
+	require.Contains(t, shown(t, page), "潮声社区链接旧值（一）甲（二）乙框潮声社区")
+	require.Len(t, stored.Notes, 4, "revisions, a link and two fields")
 	for _, want := range []string{`"潮声社区" counter(page);`, "font-size:26pt", "text-align:center", "data:image/png"} {
 		require.Contains(t, page, want)
 	}
 	require.Equal(t, 1, strings.Count(page, "</style>"))
-	for _, content := range slices.Concat(slices.Collect(maps.Values(unzip(t, stored))), slices.Collect(maps.Values(unzip(t, file.Word()))), []string{page}) {
+	for _, content := range slices.Concat(slices.Collect(maps.Values(unzip(t, stored.Content))), slices.Collect(maps.Values(unzip(t, file.Word()))), []string{page}) {
 		for _, gone := range []string{"example.org", "External", "某作者", "删去"} {
 			require.NotContains(t, content, gone)
 		}
@@ -174,6 +175,7 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 // FuzzUpload: a body is refused with a cause, or gives a well-formed Word file and a harmless page.
 func FuzzUpload(f *testing.F) {
 	for _, seed := range []string{edited, `<w:p><w:r><w:rPr><w:b/><w:b/></w:rPr><w:tab/><w:tab/></w:r></w:p>`,
+		`<w:p>` + field(`EQ \o(a,b)`, "") + field("DATE", "1") + `</w:p>`,
 		`<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
 		row("{{#职务}}{{名称}}", "{{/职务}}") + para("{{^主任}}无{{/主任}}"), `<w:tr><w:tc>` + para("{{#监票人}}字") + `</w:tc><w:tc>` + para("{{/监票人}}") + `</w:tc></w:tr>`} {
 		f.Add(seed)
@@ -187,7 +189,7 @@ func FuzzUpload(f *testing.F) {
 				require.NotNil(t, procedure.AsError(err), err)
 				continue
 			}
-			filled := documenttest.Fill(t, k, stored, sample())
+			filled := documenttest.Fill(t, k, stored.Content, sample())
 			unzip(t, filled.Word())
 			shown(t, filled.HTML())
 		}

@@ -4,12 +4,19 @@ import "time"
 
 // TemplateVersion is one version of a district's template for a kind of document (文书模板). A version never changes.
 type TemplateVersion struct {
-	District string    `json:"-"`
-	Kind     string    `json:"-"`
-	Version  int       `json:"version"`
-	Name     string    `json:"name" doc:"of the uploaded file; empty: the district went back to the built-in template"`
-	By       string    `json:"by"`
-	At       time.Time `json:"at" doc:"case time from which it is in force"`
+	District string          `json:"-"`
+	Kind     string          `json:"-"`
+	Version  int             `json:"version"`
+	Name     string          `json:"name" doc:"of the uploaded file; empty: the district went back to the built-in template"`
+	By       string          `json:"by"`
+	At       time.Time       `json:"at" doc:"case time from which it is in force"`
+	Review   *TemplateReview `json:"review,omitempty" doc:"only in the answer to an upload"`
+}
+
+// TemplateReview is what the administrator must know of an uploaded template.
+type TemplateReview struct {
+	WordOnly []string `json:"word_only,omitempty" doc:"what a browser cannot show of it; with any, its documents are offered as Word files only"`
+	Notes    []string `json:"notes,omitempty" doc:"what was removed or changed, and what will not work as it seems to"`
 }
 
 // Builtin reports whether the version stands for the built-in template, as the zero value does.

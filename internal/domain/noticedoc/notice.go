@@ -28,6 +28,9 @@ type Sheet struct {
 	Scan   string         `doc:"二维码说明" help:"扫码能做什么：看全部公告，或者提异议"`
 }
 
+// IssuerName returns the body that has published the notice.
+func (s Sheet) IssuerName() string { return s.Signed }
+
 // Part is a block as a template sees it: exactly one field is set.
 type Part struct {
 	Heading   string   `doc:"小标题,required" help:"“一、……”这样的小标题"`
@@ -54,13 +57,16 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 		Key: "notice", Title: "公告", Template: template, Sample: sample, OnePage: true, NoArchive: true,
 		List: func(_ context.Context, c document.Case) (all []document.Document[Sheet], _ error) {
 			for _, n := range c.Notices {
-				all = append(all, document.Document[Sheet]{ID: strings.TrimPrefix(n.ID, c.Number+"."), Title: n.Title, At: n.From,
+				all = append(all, document.Document[Sheet]{ID: DocumentID(n), Title: n.Title, At: n.From,
 					Data: func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) }})
 			}
 			return all, nil
 		},
 	})
 }
+
+// DocumentID returns the id of a notice among the documents of its case.
+func DocumentID(n record.Notice) string { return strings.TrimPrefix(n.ID, n.Case+".") }
 
 // SheetOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer is signed with the
 // name that the district had when it was posted.

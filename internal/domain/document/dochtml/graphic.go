@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"gongzhi/internal/domain/document/docx"
 )
@@ -62,43 +63,85 @@ func (w *writer) writeGraphic(g *docx.Node) {
 	}
 	css += ";background:" + cssColour(shape.Child("a:solidFill", "a:srgbClr").Attr("val"), "none")
 	if box != nil {
-		css += ";padding:3.6pt 7.2pt"
+		css += ";padding:" + textBoxPadding(g.Find("wps:bodyPr"))
 	}
-	w.write(`<div class="`, w.addStyle(css), `">`)
+	art := g.Find("v:shape").Child("v:textpath").Attr("string")
+	if art != "" {
+		size := pt(min(height, 2*width/docx.HalfWidths(art)))
+		css += ";text-align:center;font-size:" + size + ";color:" + vmlColour(g.Find("v:shape").Attr("fillcolor"))
+	}
+	w.write(`<div class="`, w.addStyle(css), `">`, docx.Escape(art))
 	w.writeBlocks(box, width)
 	w.write("</div>")
 }
 
-// positionStyle returns the CSS that places a floating graphic relative to its paragraph. A graphic that is positioned on the page is
-// placed as if its paragraph began the page.
+// textBoxPadding returns the CSS padding for the properties of a text box (wps:bodyPr).
+func textBoxPadding(props *docx.Node) string {
+	inset := func(name string, usual int) string {
+		if props.Attr(name) == "" {
+			return pt(usual)
+		}
+		return pt(props.Int(name) / emuPerTwip)
+	}
+	return inset("tIns", 72) + " " + inset("rIns", 144) + " " + inset("bIns", 72) + " " + inset("lIns", 144)
+}
+
+// vmlColour returns the CSS colour for that of an old shape, which is a name or starts with #.
+func vmlColour(value string) string {
+	if colourName.MatchString(value) {
+		return value
+	}
+	return cssColour(strings.TrimPrefix(value, "#"), "#000")
+}
+
+var vmlAlignment = regexp.MustCompile(`mso-position-horizontal:(left|center|right|inside|outside)`)
+
+// graphicAlignment returns the horizontal alignment of a floating graphic, such as center or outside, or "".
+func graphicAlignment(g *docx.Node) string {
+	if align := g.Find("wp:positionH").Child("wp:align"); align != nil {
+		return align.Text
+	}
+	if m := vmlAlignment.FindStringSubmatch(g.Find("v:shape").Attr("style")); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+// positionStyle returns the CSS that places a floating graphic on the screen's sheet, whose top is that of the section's first page.
+// It is never printed: see FindLimits.
 func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	if anchor == nil {
 		return ""
 	}
-	offset := func(axis *docx.Node, margin int) int {
+	offset := func(axis *docx.Node) int {
 		emu := 0
 		if n := axis.Child("wp:posOffset"); n != nil {
 			emu, _ = strconv.Atoi(n.Text) // a malformed offset is 0
 		}
-		if axis.Attr("relativeFrom") == "page" {
-			return emu/emuPerTwip - margin
-		}
 		return emu / emuPerTwip
 	}
-	horizontal := anchor.Child("wp:positionH")
-	left, top := offset(horizontal, w.page.Left), offset(anchor.Child("wp:positionV"), w.page.Top)
-	if align := horizontal.Child("wp:align"); align != nil {
-		left = map[string]int{"center": 1, "right": 2}[align.Text] * (w.page.TextWidth() - width) / 2
+	across, down := anchor.Child("wp:positionH"), anchor.Child("wp:positionV")
+	left := offset(across)
+	if align := graphicAlignment(anchor); align != "" {
+		left = map[string]int{"center": 1, "right": 2, "outside": 2}[align] * (w.page.TextWidth() - width) / 2
+	} else if across.Attr("relativeFrom") == "page" {
+		left -= w.page.Left
 	}
-	switch {
-	case anchor.Attr("behindDoc") == "1" && anchor.Child("wp:wrapNone") != nil:
-		return ";position:absolute;z-index:-1;left:" + pt(left) + ";top:" + pt(top)
-	case anchor.Child("wp:wrapNone") != nil:
-		return ";position:absolute;left:" + pt(left) + ";top:" + pt(top)
-	case anchor.Child("wp:wrapTopAndBottom") != nil:
+	if anchor.Child("wp:wrapNone") == nil { // it takes room from the text
 		return ";display:block;margin-left:" + pt(left)
-	case 2*left+width+1 >= w.page.TextWidth(): // text flows on one side only, and starts at the left of a centred picture
-		return ";float:right;margin-right:" + pt(max(0, w.page.TextWidth()-left-width))
 	}
-	return ";float:left;margin-left:" + pt(left)
+	css := ";position:absolute;left:" + pt(w.page.Left+left)
+	if anchor.Attr("behindDoc") == "1" {
+		css += ";z-index:-1"
+	}
+	if align := down.Child("wp:align"); align != nil && align.Text == "bottom" {
+		return css + ";bottom:" + pt(w.page.Bottom)
+	}
+	switch down.Attr("relativeFrom") {
+	case "page", "topMargin":
+		return css + ";top:" + pt(offset(down))
+	case "margin":
+		return css + ";top:" + pt(w.page.Top+offset(down))
+	}
+	return css + ";margin-top:" + pt(offset(down))
 }

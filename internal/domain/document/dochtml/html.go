@@ -8,13 +8,15 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 
 	"gongzhi/internal/domain/document/docx"
 )
 
-// baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text.
+// baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text,
+// unless shapes may stand at fixed places.
 const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
 	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
 .doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
@@ -24,18 +26,29 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 .doc :where(td,th){font:inherit;text-align:left}
 .doc section{position:relative;isolation:isolate}
 .doc .break{display:block;break-after:page}
+.doc .limits{max-width:210mm;margin:0 auto 12px;padding:8px 12px;border:1px solid #d9a400;background:#fffbe6;font:15px/1.6 sans-serif}
 @media screen{
 .doc section{background:#fff;margin:0 auto 16px;box-shadow:0 0 3px #0004;max-width:100%;overflow-x:auto}
+.doc:has(.limits,.foot){overflow-x:auto}
+.doc:has(.limits,.foot) section{max-width:none}
 .doc :is(.break,.page-start){border-top:1px dashed #999;margin:24px 0}
-.doc .margin{position:absolute;left:0;right:0;white-space:pre-wrap;font-size:9pt;color:#555;padding:0 5%}}
-@media screen and (max-width:767px){.doc section{padding:32px 12px!important;min-height:0!important}.doc .margin{display:none}.doc .wide{min-width:600px}}
-@media print{body{margin:0}.doc .margin{display:none}}
+.doc .margin{position:absolute;left:0;right:0;white-space:pre-wrap;font-size:9pt;color:#555}}
+@media screen and (max-width:767px){.doc:not(:has(.limits)) section{padding:32px 12px!important;min-height:0!important;max-width:100%!important}
+.doc .margin{display:none}.doc .wide{min-width:600px}
+.doc .foot{position:static!important}}
+@media print{body{margin:0}.doc .margin,.doc .limits~section{display:none}}
 `
 
-// Write streams a Word file to out as a complete HTML page. It stops at the first write error.
-func Write(out io.Writer, title string, file *docx.File) error {
-	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{}}
+// Write streams a Word file to out as a complete HTML page. It stops at the first write error. limits are what FindLimits has named
+// for the file's templates. With any, the page begins with a note of the class "limits", and prints nothing else.
+func Write(out io.Writer, title string, file *docx.File, limits []string) error {
+	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{},
+		counter:  listCounter{lists: file.Lists(), counts: map[[2]int]int{}, begun: map[[2]int]bool{}},
+		mirrored: file.Settings.On("w:mirrorMargins")}
 	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
+	if len(limits) > 0 {
+		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`, docx.Escape(strings.Join(limits, "；")), "。</div>")
+	}
 	for i, s := range file.Sections {
 		w.writeSection(s, i == 0)
 	}
@@ -50,7 +63,13 @@ type writer struct {
 	rules   map[string]bool
 	classes map[classKey]string
 	images  map[*docx.Image]string
-	page    docx.Page
+	counter listCounter
+	// mirrored means that even pages swap the left and right margins.
+	mirrored bool
+
+	// Of the section that is being written:
+	page       docx.Page
+	listOffset int
 }
 
 // classKey identifies formatting by the nodes of the template, which all repetitions share.
@@ -95,7 +114,7 @@ func (w *writer) cachedClass(key classKey, declarations func() string) string {
 
 func (w *writer) writeSection(s docx.Section, first bool) {
 	p := s.Page()
-	w.page = p
+	w.page, w.listOffset = p, s.ListOffset
 	printed := "page:" + w.addPageRule(s, first)
 	if !first && s.Props.Val("w:type") != "continuous" {
 		printed += ";break-before:page"
@@ -118,10 +137,12 @@ func columnCount(s docx.Section) string {
 // writeBlocks writes the paragraphs and tables in parent. width is the available width in twips.
 func (w *writer) writeBlocks(parent *docx.Node, width int) {
 	for n := range parent.Children {
-		switch n.Name {
-		case "w:p":
+		switch {
+		case n.Name == "w:p":
 			w.writeParagraph(n)
-		case "w:tbl":
+		case parent.Name == "w:body" && isFootTable(n):
+			w.writeFootTable(n)
+		case n.Name == "w:tbl":
 			w.writeTable(n, width)
 		}
 		if w.err != nil {
@@ -134,7 +155,7 @@ func (w *writer) writeParagraph(p *docx.Node) {
 	props, element, extra := p.Child("w:pPr"), "p", ""
 	for _, r := range p.Kids {
 		if r.Name == "w:r" && findGraphic(r) != nil {
-			element, extra = "div", " p "+w.addStyle("position:relative") // a text box holds paragraphs
+			element, extra = "div", " p" // a text box holds paragraphs
 		}
 	}
 	if level := props.Val("w:outlineLvl"); level != "" && level != "9" && element == "p" && len(p.Kids) > 1 {
@@ -143,7 +164,8 @@ func (w *writer) writeParagraph(p *docx.Node) {
 	if props.On("w:pageBreakBefore") {
 		w.write(`<div class="page-start `, w.addStyle("break-before:page"), `"></div>`)
 	}
-	w.write("<", element, ` class="`, w.cachedClass(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p) }), extra, `">`)
+	w.write("<", element, ` class="`, w.cachedClass(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p, w.page.LinePitch) }), extra, `">`)
+	w.writeListNumber(props)
 	empty := true
 	for _, r := range p.Kids {
 		if r.Name == "w:fldSimple" {
@@ -167,29 +189,31 @@ func (w *writer) writeRun(r *docx.Node) {
 		return
 	}
 	w.write(`<span class="`, w.cachedClass(classKey{props: props}, func() string { return runStyle(props) }), `">`)
-	for _, k := range r.Kids {
-		switch k.Name {
-		case "w:t":
-			w.write(docx.Escape(k.Text))
-		case "w:tab", "w:ptab":
-			w.write("\t")
-		case "w:noBreakHyphen":
-			w.write("‑")
-		case "w:sym":
-			w.write(symbolText(k))
-		case "w:br", "w:cr":
-			if k.Attr("w:type") == "page" {
-				w.write(`<span class="break"></span>`)
-			} else {
-				w.write("<br>")
-			}
-		}
+	if br := cmp.Or(r.Child("w:br"), r.Child("w:cr")); br.Attr("w:type") == "page" {
+		w.write(`<span class="break"></span>`)
+	} else if br != nil {
+		w.write("<br>")
 	}
-	w.write("</span>")
+	w.write(docx.Escape(runText(r)), "</span>")
 }
 
-// symbolText returns the box, tick, cross or circle that a w:sym element stands for. Any unknown symbol becomes □.
-func symbolText(n *docx.Node) string {
-	code := strings.ToUpper(n.Attr("w:char"))
-	return cmp.Or(map[string]string{"52": "☑", "FE": "☑", "FC": "✓", "50": "✓", "FB": "✗", "A1": "○", "99": "○"}[code[max(0, len(code)-2):]], "□")
+// fieldSyntax matches the ASCII of a field's code. What remains of an EQ field are the characters that it draws.
+var fieldSyntax = regexp.MustCompile(`[ -~]+`)
+
+// runText returns the characters of a run, which has one child beside its properties.
+func runText(r *docx.Node) string {
+	for _, k := range r.Kids {
+		switch k.Name {
+		case "w:t", "w:sym":
+			text, _ := characters(k, r.Child("w:rPr")) // FindLimits names an unknown symbol
+			return text
+		case "w:tab", "w:ptab":
+			return "\t"
+		case "w:noBreakHyphen":
+			return "‑"
+		case "w:instrText":
+			return fieldSyntax.ReplaceAllString(k.Text, "")
+		}
+	}
+	return ""
 }

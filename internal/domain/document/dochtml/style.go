@@ -13,7 +13,10 @@ import (
 // pt formats twips as a CSS length in points.
 func pt(twips int) string { return strconv.FormatFloat(float64(twips)/20, 'f', -1, 64) + "pt" }
 
-var hexColour = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
+var (
+	hexColour  = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
+	colourName = regexp.MustCompile(`^[A-Za-z]{3,12}$`)
+)
 
 // cssColour returns "#" + value if value is six hexadecimal digits. For any other value it returns the second argument.
 func cssColour(value, otherwise string) string {
@@ -42,7 +45,7 @@ func fontFamily(fonts *docx.Node) string {
 	var names []string
 	asian := fonts.Attr("w:eastAsia")
 	for _, name := range []string{fonts.Attr("w:ascii"), asian} {
-		if name != "" {
+		if _, symbolic := symbolFonts[name]; name != "" && !symbolic {
 			names = append(names, cssString(name))
 		}
 	}
@@ -62,10 +65,14 @@ func fontFamily(fonts *docx.Node) string {
 
 // runStyle returns the CSS for the properties of a Word text run.
 func runStyle(props *docx.Node) string {
+	// Narrowed characters are set smaller, so that they keep to their lines.
+	size := 10 * cmp.Or(props.Child("w:sz").Int("w:val"), 20) * min(100, widthPercent(props)) / 100
 	// The paragraph sets the height of its lines: fonts with different baselines would add to it.
-	css := "line-height:0;font-family:" + fontFamily(props.Child("w:rFonts")) + ";font-size:" + pt(10*cmp.Or(props.Child("w:sz").Int("w:val"), 20)) +
+	css := "line-height:0;font-family:" + fontFamily(props.Child("w:rFonts")) + ";font-size:" + pt(size) +
 		";color:" + cssColour(props.Val("w:color"), "#000")
 	for _, on := range []docx.Attr{{Name: "w:b", Value: "font-weight:700"}, {Name: "w:i", Value: "font-style:italic"},
+		{Name: "w:caps", Value: "text-transform:uppercase"}, {Name: "w:smallCaps", Value: "font-variant:small-caps"},
+		{Name: "w:em", Value: "text-emphasis:dot;text-emphasis-position:under"}, {Name: "w:dstrike", Value: "text-decoration:line-through double"},
 		{Name: "w:strike", Value: "text-decoration:line-through"}, {Name: "w:u", Value: "text-decoration:underline;text-underline-offset:.2em"}} {
 		if props.On(on.Name) {
 			css += ";" + on.Value
@@ -77,11 +84,20 @@ func runStyle(props *docx.Node) string {
 	if align := map[string]string{"superscript": "super", "subscript": "sub"}[props.Val("w:vertAlign")]; align != "" {
 		css += ";font-size:.65em;vertical-align:" + align
 	}
+	if raised := props.Child("w:position").Int("w:val"); raised != 0 {
+		css += ";position:relative;bottom:" + pt(10*raised)
+	}
+	if colour := props.Val("w:highlight"); colourName.MatchString(colour) {
+		css += ";background:" + colour
+	}
 	if props.On("w:bdr") {
 		css += ";border:" + borderStyle(props.Child("w:bdr"))
 	}
 	return css + shadingStyle(props)
 }
+
+// widthPercent returns the width of a run's characters, as a percentage of their normal width.
+func widthPercent(props *docx.Node) int { return cmp.Or(max(0, props.Child("w:w").Int("w:val")), 100) }
 
 func shadingStyle(props *docx.Node) string {
 	if fill := cssColour(props.Child("w:shd").Attr("w:fill"), ""); fill != "" {
@@ -95,11 +111,12 @@ func alignment(props *docx.Node) string {
 	return cmp.Or(map[string]string{"center": "center", "right": "right", "end": "right", "both": "justify", "distribute": "justify"}[props.Val("w:jc")], "left")
 }
 
-func paragraphStyle(p *docx.Node) string {
+// paragraphStyle returns the CSS for a paragraph on a page whose grid has the line pitch pitch.
+func paragraphStyle(p *docx.Node, pitch int) string {
 	props, size := p.Child("w:pPr"), docx.FontSize(p)*10
 	spacing, ind := props.Child("w:spacing"), props.Child("w:ind")
 	indent := func(name string) int { return cmp.Or(ind.Int(name+"Chars")*size/100, ind.Int(name)) }
-	css := fmt.Sprintf("font-size:%s;line-height:%s;text-align:%s;text-indent:%s;margin:%s %s %s %s", pt(size), pt(docx.LineHeight(p)), alignment(props),
+	css := fmt.Sprintf("font-size:%s;line-height:%s;text-align:%s;text-indent:%s;margin:%s %s %s %s", pt(size), pt(docx.LineHeight(p, pitch)), alignment(props),
 		pt(cmp.Or(-indent("w:hanging"), indent("w:firstLine"))), pt(spacing.Int("w:before")), pt(cmp.Or(indent("w:right"), indent("w:end"))),
 		pt(spacing.Int("w:after")), pt(cmp.Or(ind.Int("w:left"), ind.Int("w:start"), indent("w:left"))))
 	if props.Val("w:jc") == "distribute" {

@@ -52,6 +52,24 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	w.write("</table>")
 }
 
+// isFootTable reports whether n is a table that stands at the bottom of a page's text area, as the 版记 of an official document does.
+func isFootTable(n *docx.Node) bool {
+	place := n.Child("w:tblPr", "w:tblpPr")
+	return place.Attr("w:tblpYSpec") == "bottom" && cmp.Or(place.Attr("w:vertAnchor"), "margin") == "margin"
+}
+
+// writeFootTable writes such a table at the end of its section, and extends the section to the end of its last page. A browser
+// without calc-size prints the table directly after the text.
+func (w *writer) writeFootTable(t *docx.Node) {
+	p := w.page
+	height := docx.EstimateHeight(&docx.Node{Kids: []*docx.Node{t.Clone()}}, p.TextWidth(), p.LinePitch)
+	place := w.addRule(fmt.Sprintf(".doc .&{position:absolute;left:0;right:0;bottom:0}@media screen{.doc .&{left:%s;right:%s;bottom:%s}}"+
+		"@media print{.doc section:has(>.&){display:flow-root;height:calc-size(auto,round(up,size,%s) - 2pt)}}", pt(p.Left), pt(p.Right), pt(p.Bottom), pt(p.TextHeight())))
+	w.write(`<div class="`, w.addStyle("break-inside:avoid;height:"+pt(height)), `"></div><div class="foot `, place, `">`)
+	w.writeTable(t, p.TextWidth())
+	w.write("</div>")
+}
+
 func cssPercentage(part, whole int) string {
 	return strconv.FormatFloat(100*float64(part)/float64(max(1, whole)), 'f', 3, 64) + "%"
 }

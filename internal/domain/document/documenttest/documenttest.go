@@ -2,6 +2,7 @@
 package documenttest
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,8 +15,8 @@ import (
 	"gongzhi/internal/domain/document/fill"
 )
 
-// Check asserts that every placeholder of some kinds is explained, and that their built-in templates give the same document after a
-// download and an upload.
+// Check asserts that every placeholder of some kinds is explained, and that their built-in templates can be printed by a browser
+// and give the same document after a download and an upload.
 func Check(t testing.TB, kinds ...document.Kind) {
 	t.Helper()
 	for _, k := range kinds {
@@ -28,7 +29,15 @@ func Check(t testing.TB, kinds ...document.Kind) {
 		require.NoError(t, err, k.Key)
 		want := Text(t, k, k.Sample)
 		require.NotEmpty(t, want, k.Key)
-		require.Equal(t, want, TextOf(t, Fill(t, k, accepted, k.Sample).Word()), k.Key)
+		require.Equal(t, want, TextOf(t, Fill(t, k, accepted.Content, k.Sample).Word()), k.Key)
+		require.Empty(t, slices.Concat(accepted.Limits, accepted.Notes), k.Key)
+		if k.RedHeadText != "" {
+			redHead, err := k.RedHead()
+			require.NoError(t, err)
+			accepted, err := k.Accept(redHead)
+			require.NoError(t, err, k.Key)
+			require.Empty(t, slices.Concat(accepted.Limits, accepted.Notes), k.Key)
+		}
 	}
 }
 

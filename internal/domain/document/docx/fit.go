@@ -6,16 +6,20 @@ import (
 	"strings"
 )
 
-// Fit returns the section with its text scaled down, to three quarters at most, so that it fits on one page. A section that would
-// still be too long keeps its size. The height is an estimate, because only the program that prints knows the fonts.
+// Fit returns the section with its text scaled down, to three quarters at most, so that it fits on one page. A section that has a
+// page break or would still be too long keeps its size. The height is an estimate, because only the program that prints knows the fonts.
 func (s Section) Fit() Section {
-	page := s.Page()
+	for n := range s.Body.All {
+		if n.Name == "w:br" && n.Attr("w:type") == "page" {
+			return s
+		}
+	}
 	for _, sixteenths := range []int{16, 15, 14, 13, 12} {
-		body := s.Body.Clone()
-		scaleText(body, sixteenths)
-		if estimateHeight(body, page.TextWidth()) <= (page.Height-page.Top-page.Bottom)*97/100 {
-			s.Body = body
-			break
+		scaled := s
+		scaled.Props, scaled.Body = s.Props.Clone(), s.Body.Clone()
+		scaleText(&Node{Kids: []*Node{scaled.Props, scaled.Body}}, sixteenths)
+		if page := scaled.Page(); EstimateHeight(scaled.Body, page.TextWidth(), page.LinePitch) <= page.TextHeight()*97/100 {
+			return scaled
 		}
 	}
 	return s
@@ -33,6 +37,8 @@ func scaleText(root *Node, sixteenths int) {
 			if rule := n.Attr("w:lineRule"); rule == "exact" || rule == "atLeast" { // lines close up faster than the type shrinks
 				n.Set("w:line", strconv.Itoa(n.Int("w:line")*sixteenths*(sixteenths+16)/(16*32)))
 			}
+		case "w:docGrid":
+			lengths = []string{"w:linePitch"}
 		case "w:ind":
 			lengths = []string{"w:firstLine"}
 		}
@@ -44,12 +50,13 @@ func scaleText(root *Node, sixteenths int) {
 	}
 }
 
-// estimateHeight returns the height of the paragraphs and tables in n when they are laid out in the given width. Both are in twips.
-func estimateHeight(n *Node, width int) (total int) {
+// EstimateHeight returns the height of the paragraphs and tables in n when they are laid out in the given width, on a grid with the
+// line pitch pitch. All are in twips.
+func EstimateHeight(n *Node, width, pitch int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {
 		if block.Name == "w:p" {
-			total += estimateParagraphTwips(block, width)
+			total += estimateParagraphTwips(block, width, pitch)
 		}
 		for _, row := range block.Kids {
 			if row.Name != "w:tr" {
@@ -58,7 +65,7 @@ func estimateHeight(n *Node, width int) (total int) {
 			tallest := row.Child("w:trPr", "w:trHeight").Int("w:val")
 			cells := slices.DeleteFunc(slices.Clone(row.Kids), func(k *Node) bool { return k.Name != "w:tc" })
 			for i, w := range CellWidths(row, Columns(block)) {
-				tallest = max(tallest, estimateHeight(cells[i], w-cellMargins))
+				tallest = max(tallest, EstimateHeight(cells[i], w-cellMargins, pitch))
 			}
 			total += tallest + border
 		}
@@ -66,7 +73,7 @@ func estimateHeight(n *Node, width int) (total int) {
 	return total
 }
 
-func estimateParagraphTwips(p *Node, width int) int {
+func estimateParagraphTwips(p *Node, width, pitch int) int {
 	const emuPerTwip = 635
 	spacing, indent := p.Child("w:pPr", "w:spacing"), p.Child("w:pPr", "w:ind")
 	char := max(2, FontSize(p)*10+p.Child("w:r", "w:rPr", "w:spacing").Int("w:val"))
@@ -75,7 +82,7 @@ func estimateParagraphTwips(p *Node, width int) int {
 	for line := range strings.SplitSeq(Text(p), "\n") {
 		lines, halves = lines+max(1, (halves+HalfWidths(line)+perLine-1)/perLine), 0
 	}
-	return spacing.Int("w:before") + spacing.Int("w:after") + max(lines*LineHeight(p), p.Find("wp:inline").Child("wp:extent").Int("cy")/emuPerTwip)
+	return spacing.Int("w:before") + spacing.Int("w:after") + max(lines*LineHeight(p, pitch), p.Find("wp:inline").Child("wp:extent").Int("cy")/emuPerTwip)
 }
 
 // HalfWidths returns the width of a text in half characters: letters and digits take one, Chinese characters two.

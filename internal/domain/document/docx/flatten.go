@@ -3,21 +3,14 @@ package docx
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
-// ListItem is the place of a paragraph in an automatically numbered list.
-type ListItem struct {
-	List   string
-	Level  int
-	Levels []*Node // the w:lvl elements of the list
-}
-
-// Flatten replaces styles, theme fonts and the line grid by direct formatting. Word and a browser then start from the same properties, and
-// documents of different templates can share a file. It returns the numbered paragraphs, whose numbers the caller has to write.
-func (f *File) Flatten() map[*Node]ListItem {
-	c := &cascade{File: f, styles: map[string]*Node{}, lists: map[*Node]ListItem{}}
+// Flatten gives every table, paragraph and run the formatting of its styles as its own, and removes unused lists. Word and a browser
+// then start from the same properties, and documents of different templates can share a file.
+func (f *File) Flatten() {
+	f.pruneLists()
+	c := &cascade{File: f, styles: map[string]*Node{}, lists: f.Lists()}
 	for s := range f.Styles.Children {
 		if id := s.Attr("w:styleId"); id != "" {
 			c.styles[id] = s
@@ -26,27 +19,15 @@ func (f *File) Flatten() map[*Node]ListItem {
 			c.styles["default "+s.Attr("w:type")] = s
 		}
 	}
-	for _, s := range f.Sections {
-		c.pitch = 0
-		for _, m := range s.Margins {
-			c.applyStyles(m.Root, nil)
-		}
-		if grid := s.Props.Child("w:docGrid"); grid.Attr("w:type") != "" && grid.Attr("w:type") != "default" {
-			c.pitch = grid.Int("w:linePitch")
-		}
-		c.applyStyles(s.Body, nil)
-		// Pages are numbered through the whole file, as browsers number them.
-		s.Props.Kids = slices.DeleteFunc(s.Props.Kids, func(p *Node) bool { return p.Name == "w:docGrid" || p.Name == "w:pgNumType" })
+	for _, root := range f.contentRoots() {
+		c.applyStyles(root, nil)
 	}
-	f.Styles, f.Numbering = nil, nil
-	return c.lists
 }
 
 type cascade struct {
 	*File
 	styles map[string]*Node
-	lists  map[*Node]ListItem
-	pitch  int
+	lists  map[int]List
 }
 
 // styleChain returns the style with the given id, after its base styles. An empty or unknown id selects the default style of kind.
@@ -91,21 +72,22 @@ func (c *cascade) applyStyles(n *Node, styles []*Node) {
 	for _, k := range n.Kids {
 		c.applyStyles(k, styles)
 	}
-	if n.Name == "w:p" && c.pitch > 0 {
-		c.snapToGrid(n)
-	}
 }
 
-// formatParagraph replaces p's properties by their merge with those of its styles, and records p in c.lists if it is numbered.
+// formatParagraph replaces p's properties by their merge with those of its styles and its list. The list's indent overrides what
+// precedes the layer that names the list.
 func (c *cascade) formatParagraph(p *Node, styles []*Node) {
-	base, own := mergeStyleProps("w:pPr", styles), p.Child("w:pPr")
-	var indent *Node
-	if item, ok := c.listItem(Merge(base, own).Child("w:numPr")); ok {
-		c.lists[p], indent = item, item.Levels[item.Level].Child("w:pPr")
+	own := p.Child("w:pPr")
+	id, level := ListPlace(Merge(mergeStyleProps("w:pPr", styles), own))
+	var layers []*Node
+	for _, holder := range append(slices.Clip(styles), p) {
+		layer := holder.Child("w:pPr")
+		if layer.Child("w:numPr") != nil {
+			layers = append(layers, New("w:pPr").Add(c.lists[id].Levels[level].Child("w:pPr", "w:ind")))
+		}
+		layers = append(layers, layer)
 	}
-	props := Merge(base, indent, own, New("w:pPr").Add(c.runProps(own.Child("w:rPr"), styles)))
-	props.Kids = slices.DeleteFunc(props.Kids, func(k *Node) bool { return k.Name == "w:numPr" })
-	setProps(p, props)
+	setProps(p, Merge(append(layers, New("w:pPr").Add(c.runProps(own.Child("w:rPr"), styles)))...))
 }
 
 // runProps returns a run's own properties merged over those of its styles, with theme fonts replaced by font names.
@@ -116,7 +98,7 @@ func (c *cascade) runProps(own *Node, styles []*Node) *Node {
 		return props
 	}
 	named := New("w:rFonts")
-	for _, script := range []string{"w:ascii", "w:hAnsi", "w:eastAsia"} {
+	for _, script := range []string{"w:ascii", "w:hAnsi", "w:eastAsia", "w:cs"} {
 		if name := cmp.Or(c.themeFont(fonts.Attr(script+"Theme")), fonts.Attr(script)); name != "" {
 			named.Set(script, name)
 		}
@@ -143,41 +125,4 @@ func (c *cascade) themeFont(reference string) string {
 		}
 	}
 	return set.Child("a:ea").Attr("typeface")
-}
-
-// snapToGrid gives a paragraph the line height that the section's grid would: a whole number of grid lines.
-func (c *cascade) snapToGrid(p *Node) {
-	props := p.Child("w:pPr")
-	spacing := props.Child("w:spacing")
-	if spacing.Attr("w:lineRule") == "exact" || props.Child("w:snapToGrid") != nil && !props.On("w:snapToGrid") {
-		return
-	}
-	least := spacing.Int("w:line")
-	if spacing.Attr("w:lineRule") != "atLeast" {
-		least = least * c.pitch / 240
-	}
-	line := max(least, (FontSize(p)*13+c.pitch-1)/c.pitch*c.pitch)
-	setProps(p, Merge(props, New("w:pPr").Add(New("w:spacing", "w:line", strconv.Itoa(line), "w:lineRule", "atLeast"))))
-}
-
-// listItem resolves a paragraph's numbering properties to its list and level; ok is false if it is not in a valid list.
-func (c *cascade) listItem(numPr *Node) (item ListItem, ok bool) {
-	if numPr == nil {
-		return item, false
-	}
-	item = ListItem{List: numPr.Val("w:numId"), Level: numPr.Child("w:ilvl").Int("w:val")}
-	find := func(name, attr, id string) *Node {
-		for n := range c.Numbering.Children {
-			if n.Name == name && n.Attr(attr) == id {
-				return n
-			}
-		}
-		return nil
-	}
-	for level := range find("w:abstractNum", "w:abstractNumId", find("w:num", "w:numId", item.List).Val("w:abstractNumId")).Children {
-		if level.Name == "w:lvl" && len(item.Levels) < 9 {
-			item.Levels = append(item.Levels, level)
-		}
-	}
-	return item, item.Level >= 0 && item.Level < len(item.Levels)
 }

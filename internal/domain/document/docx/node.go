@@ -169,7 +169,16 @@ func Run(props *Node, text string) *Node {
 
 // Hairline returns an empty paragraph that is one point high. props are further paragraph properties (children of w:pPr).
 func Hairline(props ...*Node) *Node {
-	return New("w:p").Add(Merge(New("w:pPr").Add(New("w:spacing", "w:line", "20", "w:lineRule", "exact")), New("w:pPr").Add(props...)))
+	return emptyParagraph("20", props...)
+}
+
+// BlankLine returns an empty paragraph that is as high as a line of small text.
+func BlankLine() *Node { return emptyParagraph("260") }
+
+// emptyParagraph returns a paragraph of a height in twips, whatever the styles of the file say.
+func emptyParagraph(height string, props ...*Node) *Node {
+	spacing := New("w:spacing", "w:before", "0", "w:beforeLines", "0", "w:after", "0", "w:afterLines", "0", "w:line", height, "w:lineRule", "exact")
+	return New("w:p").Add(Merge(New("w:pPr").Add(spacing), New("w:pPr").Add(props...)))
 }
 
 // PageBreak returns a paragraph that starts a page.

@@ -3,6 +3,7 @@ package docx
 import (
 	"archive/zip"
 	"bytes"
+	"fmt"
 	"io"
 	"path"
 	"slices"
@@ -31,35 +32,16 @@ var (
 	errMacro    = templateError("macro", "文件带有宏。"+saveAsHint)
 )
 
-// File is a Word file. Styles, Numbering, Fonts and Theme are the roots of those parts, or nil.
-type File struct {
-	Sections                        []Section
-	Styles, Numbering, Fonts, Theme *Node
-}
-
-// Section is a part of a document with one page layout.
-type Section struct {
-	Props   *Node // w:sectPr, without references to headers and footers
-	Body    *Node
-	Margins []Margin
-}
-
-// Margin is a header or a footer.
-type Margin struct {
-	First bool  // it stands on the section's first page only
-	Root  *Node // w:hdr or w:ftr
-}
-
 // Open parses a .docx file and drops whatever could run or fetch something. Every error has a message for the user.
-func Open(content []byte) (*File, error) { return openWithLimit(content, maxUnpacked) }
-
-// openWithLimit is Open with a limit on the bytes of XML that are parsed.
-func openWithLimit(content []byte, maxXML int) (*File, error) {
-	r, err := newReader(content)
+func Open(content []byte) (*File, error) {
+	r, err := newReader(content, maxUnpacked)
 	if err != nil {
 		return nil, err
 	}
-	r.xmlLeft = maxXML
+	return r.readFile()
+}
+
+func (r *reader) readFile() (*File, error) {
 	top, err := r.readInternalRelationships("")
 	if err != nil {
 		return nil, err
@@ -83,8 +65,24 @@ func openWithLimit(content []byte, maxXML int) (*File, error) {
 			}
 		}
 	}
-	f.Sections, err = r.splitSections(root.Child("w:body"), rels)
+	if f.Settings, err = r.readSettings(rels.entryNameByType("settings")); err != nil {
+		return nil, err
+	}
+	f.Sections, err = r.splitSections(root.Child("w:body"), rels, f.Settings.On("w:evenAndOddHeaders"))
 	return f, err
+}
+
+// readSettings returns those of a file's settings that affect the layout, or nil. The others can name a template or a data source.
+func (r *reader) readSettings(name string) (*Node, error) {
+	root, err := r.readXML(name)
+	if err != nil || root == nil || root.Name != "w:settings" {
+		return nil, err
+	}
+	if root.Child("w:documentProtection").Attr("w:enforcement") == "1" {
+		r.note("“限制编辑”已去掉。")
+	}
+	kept := Merge(root)
+	return kept, (&sanitiser{reader: r}).cleanChildren(kept)
 }
 
 type sharedPart struct {
@@ -102,10 +100,21 @@ type reader struct {
 	images     map[string]*Image
 	unpackLeft int64 // bytes that may still be unpacked
 	xmlLeft    int   // bytes that may still be parsed
+	// notes tell the user what has been removed or changed.
+	notes []string
 }
 
-// newReader opens a .docx archive. It refuses an empty or oversized file, other formats, encryption and macros.
-func newReader(content []byte) (*reader, error) {
+// note adds a sentence to r.notes, once.
+func (r *reader) note(format string, args ...any) {
+	const maxNotes = 30
+	if text := fmt.Sprintf(format, args...); len(r.notes) < maxNotes && !slices.Contains(r.notes, text) {
+		r.notes = append(r.notes, text)
+	}
+}
+
+// newReader opens a .docx archive, of which it will parse maxXML bytes at most. It refuses an empty or oversized file, other formats,
+// encryption and macros.
+func newReader(content []byte, maxXML int) (*reader, error) {
 	switch {
 	case len(content) == 0:
 		return nil, templateError("empty", "文件是空的。")
@@ -125,7 +134,7 @@ func newReader(content []byte) (*reader, error) {
 	if err != nil {
 		return nil, errDamaged
 	}
-	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, unpackLeft: maxUnpacked}
+	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, unpackLeft: maxUnpacked, xmlLeft: maxXML}
 	for _, f := range z.File {
 		if name := strings.ToLower(path.Base(f.Name)); name == "vbaproject.bin" || name == "jdedata.bin" { // the second is of WPS
 			return nil, errMacro
@@ -224,7 +233,8 @@ func (all targets) entryNameByID(id string) string {
 }
 
 // splitSections splits a body at its section breaks. A section without a header or footer of its own has that of the one before.
-func (r *reader) splitSections(body *Node, rels targets) (all []Section, err error) {
+// even says whether even pages have their own.
+func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Section, err error) {
 	if body.Child("w:sectPr") == nil {
 		body.Add(New("w:sectPr"))
 	}
@@ -250,7 +260,7 @@ func (r *reader) splitSections(body *Node, rels targets) (all []Section, err err
 				s.Props.Add(p)
 			}
 		}
-		if s.Margins, err = r.readMargins(inherited, s.Props.On("w:titlePg")); err != nil {
+		if s.Margins, err = r.readMargins(inherited, s.Props.On("w:titlePg"), even); err != nil {
 			return nil, err
 		}
 		all, blocks = append(all, s), New("w:body")
@@ -267,22 +277,27 @@ func isHeaderOrFooterReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
-// readMargins reads the default header and footer, and the first page's if titlePage. parts maps {reference, type} to a zip entry.
-func (r *reader) readMargins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
-	for _, reference := range []string{"w:headerReference", "w:footerReference"} {
-		for _, pages := range []string{"default", "first"} {
-			name := parts[[2]string{reference, pages}]
-			if name == "" || pages == "first" && !titlePage {
+// readMargins reads a section's headers and footers: with first that of its first page, and with even that of even pages. parts maps
+// {reference, type} to a zip entry.
+func (r *reader) readMargins(parts map[[2]string]string, first, even bool) (all []Margin, err error) {
+	for _, place := range marginPlaces {
+		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {
+			if pages == FirstPage && !first || pages == EvenPages && !even {
 				continue
 			}
-			root, _, err := r.readPart(name)
-			if err != nil {
+			root, _, err := r.readPart(parts[[2]string{"w:" + place.kind + "Reference", string(pages)}])
+			switch {
+			case err != nil:
 				return nil, err
-			}
-			if root != nil && (root.Name == "w:hdr" || root.Name == "w:ftr") {
-				all = append(all, Margin{First: pages == "first", Root: root})
+			case root != nil && root.Name == place.root:
+				all = append(all, Margin{pages, root})
+			case pages == EvenPages: // Word leaves it empty, and does not repeat that of the odd pages
+				all = append(all, Margin{pages, New(place.root).Add(Hairline())})
 			}
 		}
 	}
 	return all, nil
 }
+
+// marginPlaces are the header and the footer, each with the name of its root element and the type of its relationship.
+var marginPlaces = []struct{ root, kind string }{{"w:hdr", "header"}, {"w:ftr", "footer"}}

@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 )
 
@@ -20,7 +21,11 @@ var namespaces = []Attr{
 	{"wp", schemas + "drawingml/2006/wordprocessingDrawing"}, {"a", schemas + "drawingml/2006/main"}, {"pic", schemas + "drawingml/2006/picture"},
 	{"wps", word2010 + "wordprocessingShape"}, {"wpg", word2010 + "wordprocessingGroup"}, {"m", schemas + "officeDocument/2006/math"},
 	{"v", "urn:schemas-microsoft-com:vml"}, {"w10", "urn:schemas-microsoft-com:office:word"}, {"rel", schemas + "package/2006/relationships"},
+	{"o", "urn:schemas-microsoft-com:office:office"},
 }
+
+// officeNames are all that is read of the namespace o, which also has links and embedded objects. They give old shapes their form.
+var officeNames = strings.Fields("spt connectortype oned allowincell hr hralign hrstd hrnoshade hrpct")
 
 // The limits of one part.
 const (
@@ -32,7 +37,7 @@ const (
 func prefixedName(name xml.Name) (string, bool) {
 	for _, ns := range namespaces {
 		if ns.Value == name.Space && !strings.Contains(name.Local, ":") && name.Local != "" && isLetter(name.Local[0]) {
-			return ns.Name + ":" + name.Local, true
+			return ns.Name + ":" + name.Local, ns.Name != "o" || slices.Contains(officeNames, name.Local)
 		}
 	}
 	return "", false
@@ -66,7 +71,7 @@ func parseXML(content []byte) (*Node, error) {
 			}
 			open, text = append(open, n), text[:0]
 		case xml.EndElement:
-			if len(top.Kids) == 0 && (top.Name == "w:t" || len(bytes.TrimSpace(text)) > 0) {
+			if len(top.Kids) == 0 && (top.Name == "w:t" || top.Name == "w:instrText" || len(bytes.TrimSpace(text)) > 0) {
 				top.Text = string(text)
 			}
 			open, text = open[:len(open)-1], text[:0]

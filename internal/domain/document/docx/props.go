@@ -6,15 +6,22 @@ import (
 	"strings"
 )
 
-const sides = " top left start bottom right end insideH insideV between "
+const sides = " top left start bottom right end insideH insideV tl2br tr2bl between bar "
 
-// propertyOrder lists the properties that are kept, in the order that the schema requires. References to styles are not among them.
+// propertyOrder lists the properties that are kept, in the order that the schema requires.
 var propertyOrder = map[string]string{
-	"w:pPr": " keepNext keepLines pageBreakBefore widowControl numPr pBdr shd tabs kinsoku wordWrap overflowPunct autoSpaceDE autoSpaceDN" +
-		" snapToGrid spacing ind jc textAlignment outlineLvl rPr ",
-	"w:rPr":        " rFonts b bCs i iCs strike dstrike vanish color spacing w kern position sz szCs highlight u bdr shd vertAlign em lang ",
-	"w:tblPr":      " tblW jc tblInd tblBorders shd tblLayout tblCellMar ",
-	"w:tcPr":       " tcW gridSpan vMerge tcBorders shd noWrap tcMar textDirection vAlign ",
+	"w:pPr": " pStyle keepNext keepLines pageBreakBefore framePr widowControl numPr suppressLineNumbers pBdr shd tabs suppressAutoHyphens" +
+		" kinsoku wordWrap overflowPunct topLinePunct autoSpaceDE autoSpaceDN bidi adjustRightInd snapToGrid spacing ind contextualSpacing" +
+		" mirrorIndents suppressOverlap jc textDirection textAlignment textboxTightWrap outlineLvl cnfStyle rPr ",
+	"w:rPr": " rStyle rFonts b bCs i iCs caps smallCaps strike dstrike outline shadow emboss imprint noProof snapToGrid vanish webHidden" +
+		" color spacing w kern position sz szCs highlight u effect bdr shd fitText vertAlign rtl cs em lang eastAsianLayout specVanish ",
+	"w:tblPr": " tblStyle tblpPr tblOverlap bidiVisual tblStyleRowBandSize tblStyleColBandSize tblW jc tblCellSpacing tblInd tblBorders shd" +
+		" tblLayout tblCellMar tblLook ",
+	"w:tcPr": " cnfStyle tcW gridSpan hMerge vMerge tcBorders shd noWrap tcMar textDirection tcFitText vAlign hideMark ",
+	"w:settings": " mirrorMargins alignBordersAndEdges bordersDoNotSurroundHeader bordersDoNotSurroundFooter gutterAtTop defaultTabStop" +
+		" autoHyphenation evenAndOddHeaders bookFoldRevPrinting bookFoldPrinting bookFoldPrintingSheets drawingGridHorizontalSpacing" +
+		" drawingGridVerticalSpacing noPunctuationKerning characterSpacingControl printTwoOnOne strictFirstAndLastChars noLineBreaksAfter" +
+		" noLineBreaksBefore compat themeFontLang clrSchemeMapping decimalSymbol listSeparator ",
 	"w:numPr":      " ilvl numId ",
 	"w:pBdr":       sides,
 	"w:tblBorders": sides,
@@ -59,7 +66,7 @@ func overrideProperty(base, p *Node) *Node {
 	switch {
 	case propertyOrder[p.Name] != "":
 		return Merge(base, p)
-	case base == nil || p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind":
+	case base == nil || p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind" && p.Name != "w:framePr":
 		return p
 	}
 	both := &Node{Name: p.Name, Attrs: base.Attrs}
@@ -78,6 +85,8 @@ func overrideProperty(base, p *Node) *Node {
 // Page is the layout of a section, in twips (1/20 point).
 type Page struct {
 	Width, Height, Top, Right, Bottom, Left int
+	// LinePitch is the distance between the lines of the page's grid, or 0 without one.
+	LinePitch int
 }
 
 // Page returns the paper size and margins of the section. The default is A4 with margins of one inch.
@@ -87,8 +96,16 @@ func (s Section) Page() Page {
 		margin = New("", "w:top", "1440", "w:right", "1440", "w:bottom", "1440", "w:left", "1440")
 	}
 	side := func(name string) int { return max(margin.Int(name), -margin.Int(name)) }
-	return Page{cmp.Or(size.Int("w:w"), 11906), cmp.Or(size.Int("w:h"), 16838), side("w:top"), side("w:right"), side("w:bottom"), side("w:left") + side("w:gutter")}
+	p := Page{Width: cmp.Or(size.Int("w:w"), 11906), Height: cmp.Or(size.Int("w:h"), 16838),
+		Top: side("w:top"), Right: side("w:right"), Bottom: side("w:bottom"), Left: side("w:left") + side("w:gutter")}
+	if grid := s.Props.Child("w:docGrid"); grid.Attr("w:type") != "" && grid.Attr("w:type") != "default" {
+		p.LinePitch = max(0, grid.Int("w:linePitch"))
+	}
+	return p
 }
+
+// TextHeight is the height between the margins.
+func (p Page) TextHeight() int { return max(1, p.Height-p.Top-p.Bottom) }
 
 // TextWidth is the width between the margins.
 func (p Page) TextWidth() int { return max(1, p.Width-p.Left-p.Right) }
@@ -104,8 +121,15 @@ func FontSize(p *Node) (size int) {
 }
 
 // LineHeight returns the height of a paragraph's lines in twips. Single spacing is taken as 1.3 times the size, as in Chinese fonts.
-func LineHeight(p *Node) int {
-	spacing, single := p.Child("w:pPr", "w:spacing"), FontSize(p)*13
+// On a grid with the line pitch pitch, a line takes a whole number of the grid's lines.
+func LineHeight(p *Node, pitch int) int {
+	props := p.Child("w:pPr")
+	spacing, single := props.Child("w:spacing"), FontSize(p)*13
+	unit, least := single, 0
+	if pitch > 0 && (props.Child("w:snapToGrid") == nil || props.On("w:snapToGrid")) {
+		single = (single + pitch - 1) / pitch * pitch
+		unit, least = pitch, single
+	}
 	switch line := spacing.Int("w:line"); {
 	case line <= 0:
 		return single
@@ -114,7 +138,7 @@ func LineHeight(p *Node) int {
 	case spacing.Attr("w:lineRule") == "atLeast":
 		return max(line, single)
 	default:
-		return single * line / 240
+		return max(least, unit*line/240)
 	}
 }
 

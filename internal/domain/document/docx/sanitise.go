@@ -13,7 +13,21 @@ var unwrappedElements = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTa
 // droppedElements are removed with their content: tracked deletions, comments, and what only an editor needs.
 var droppedElements = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
 	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
-	w:commentReference w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
+	w:commentReference w:cellIns w:cellMerge w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
+
+const (
+	noteLinks     = "超链接已去掉，文字还在。"
+	noteRevisions = "修订已按全部接受处理。"
+)
+
+// removalNotes tell the user of elements whose removal changes what the document shows or does.
+var removalNotes = map[string]string{
+	"w:hyperlink": noteLinks, "a:hlinkClick": noteLinks,
+	"w:ins": noteRevisions, "w:del": noteRevisions, "w:moveTo": noteRevisions,
+	"w:commentReference": "批注已去掉。",
+	"w:background":       "页面颜色已去掉。",
+	"w:lvlPicBulletId":   "用图片做的项目符号已换成普通的符号。",
+}
 
 // unsupportedContent returns a Chinese name for n if it is content that a preview cannot show, such as a formula, and else "".
 func unsupportedContent(n *Node) string {
@@ -40,22 +54,41 @@ type sanitiser struct {
 	fields []*field
 }
 
-type field struct {
-	code   string
-	result bool // the code has ended
-}
-
+// cleanChildren sanitises the children of n. A paragraph whose mark is deleted as a tracked change joins the next one, as in Word.
 func (s *sanitiser) cleanChildren(n *Node) error {
 	kids := n.Kids
 	n.Kids = nil
+	var unended *Node // the last child so far, if it is such a paragraph
 	for _, k := range kids {
+		mark := k.Child("w:pPr", "w:rPr")
+		deleted := k.Name == "w:p" && (mark.Child("w:del") != nil || mark.Child("w:moveFrom") != nil)
 		kept, err := s.cleanElement(k)
 		if err != nil {
 			return err
 		}
-		n.Kids = append(n.Kids, kept...)
+		if len(kept) == 0 {
+			continue
+		}
+		if unended != nil {
+			n.Kids = joinParagraph(n.Kids[:len(n.Kids)-1], unended, kept[0])
+		}
+		n.Kids, unended = append(n.Kids, kept...), nil
+		if deleted {
+			unended = k
+		}
 	}
 	return nil
+}
+
+// joinParagraph moves the content of paragraph p to the start of next. If next is no paragraph, it appends p to blocks, unless p is empty.
+func joinParagraph(blocks []*Node, p, next *Node) []*Node {
+	content := slices.DeleteFunc(slices.Clone(p.Kids), func(k *Node) bool { return k.Name == "w:pPr" })
+	if next.Name != "w:p" && len(content) > 0 {
+		return append(blocks, p)
+	}
+	start := slices.IndexFunc(next.Kids, func(k *Node) bool { return k.Name == "w:pPr" }) + 1
+	next.Kids = slices.Insert(next.Kids, start, content...)
+	return blocks
 }
 
 // cleanElement sanitises n in place and returns the nodes, possibly none, that replace it. It refuses unsupported content.
@@ -63,18 +96,19 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	if what := unsupportedContent(n); what != "" {
 		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
 	}
+	if text := removalNotes[n.Name]; text != "" {
+		s.note("%s", text)
+	}
 	unwrap := slices.Contains(unwrappedElements, n.Name)
 	switch {
 	case slices.Contains(droppedElements, n.Name), strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
-		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil, n.Name == "w:instrText", n.Name == "w:fldChar", n.Name == "w:delInstrText":
+		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil, n.Name == "w:tc" && n.Child("w:tcPr", "w:cellDel") != nil,
+		n.Name == "w:instrText", n.Name == "w:fldChar", n.Name == "w:delInstrText":
 		return nil, nil
 	case n.Name == "w:r":
 		return s.splitRun(n)
 	case n.Name == "w:fldSimple":
-		if counter := pageField(n.Attr("w:instr"), n.Child("w:r", "w:rPr")); counter != nil {
-			return []*Node{counter}, s.cleanChildren(counter)
-		}
-		unwrap = true
+		return s.cleanSimpleField(n)
 	case n.Name == "mc:AlternateContent":
 		if choice := n.Child("mc:Choice"); choice.Attr("Requires") == "wps" || choice.Attr("Requires") == "wpg" {
 			n.Kids = []*Node{choice}
@@ -86,6 +120,9 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 			return nil, err
 		}
 	case !unwrap && !isHeaderOrFooterReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
+		if n.Name == "v:fill" || n.Name == "w:contentPart" {
+			s.note("图形里的图案填充和手写的墨迹已去掉。")
+		}
 		return nil, nil
 	}
 	n.Unset("href", "src", "althref")
@@ -95,7 +132,7 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	return []*Node{n}, nil
 }
 
-// splitRun sanitises the run n and returns one run for each child. Word fields other than page numbers become their last shown text.
+// splitRun sanitises the run n and returns one run for each child.
 func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 	props := n.Child("w:rPr")
 	if props != nil {
@@ -104,44 +141,23 @@ func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 		}
 	}
 	for _, k := range n.Kids {
-		var open *field
-		if len(s.fields) > 0 {
-			open = s.fields[len(s.fields)-1]
+		if k.Name == "w:fldChar" || k.Name == "w:instrText" {
+			runs = append(runs, s.readFieldMark(k, props)...)
+			continue
 		}
-		switch mark := k.Attr("w:fldCharType"); {
-		case k.Name == "w:rPr":
-		case mark == "begin":
-			s.fields = append(s.fields, &field{})
-		case open != nil && mark == "separate":
-			open.result = true
-		case open != nil && mark == "end":
-			s.fields = s.fields[:len(s.fields)-1]
-			if counter := pageField(open.code, props); counter != nil {
-				runs = append(runs, counter)
-			}
-		case open != nil && k.Name == "w:instrText":
-			open.code += k.Text[:min(len(k.Text), max(0, 200-len(open.code)))]
-		case open != nil && (!open.result || pageField(open.code, nil) != nil):
-		default:
-			kept, err := s.cleanElement(k)
-			if err != nil {
-				return nil, err
-			}
-			for _, content := range kept {
-				runs = append(runs, New("w:r").Add(props, content))
-			}
+		s.recordShown(k.Text)
+		if k.Name == "w:rPr" || !s.isVisible() {
+			continue
+		}
+		kept, err := s.cleanElement(k)
+		if err != nil {
+			return nil, err
+		}
+		for _, content := range kept {
+			runs = append(runs, New("w:r").Add(props, content))
 		}
 	}
 	return runs, nil
-}
-
-// pageField returns a w:fldSimple element with the formatting props if the Word field code is PAGE or NUMPAGES, and else nil.
-func pageField(code string, props *Node) *Node {
-	words := strings.Fields(strings.ToUpper(code))
-	if len(words) == 0 || words[0] != "PAGE" && words[0] != "NUMPAGES" {
-		return nil
-	}
-	return New("w:fldSimple", "w:instr", words[0]).Add(Run(props, "1"))
 }
 
 // loadPicture sets n.Image to the embedded picture that n refers to, and reports whether there is one. It refuses a linked picture and

@@ -14,28 +14,30 @@ const (
 
 var errExpands = templateError("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
 
-// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. Errors have a message for the user.
-func Clean(upload []byte) ([]byte, error) {
-	file, err := openWithLimit(upload, maxUploadXML)
+// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. notes and errors are for the
+// user: the notes say what was removed or changed.
+func Clean(upload []byte) (clean []byte, notes []string, err error) {
+	r, err := newReader(upload, maxUploadXML)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	file, err := r.readFile()
+	if err != nil {
+		return nil, nil, err
 	}
 	if err := file.checkSize(); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	clean := file.Bytes()
+	clean = file.Bytes()
 	file.Flatten() // it copies each style to wherever it is used
-	return clean, file.checkSize()
+	return clean, r.notes, file.checkSize()
 }
 
 // checkSize returns an error if the file exceeds an upload limit, such as maxParagraphs. A shared node counts at each use.
 func (f *File) checkSize() error {
-	roots := []*Node{f.Styles, f.Numbering, f.Fonts, f.Theme}
+	roots := append(f.contentRoots(), f.Styles, f.Numbering, f.Fonts, f.Theme, f.Settings)
 	for _, s := range f.Sections {
-		roots = append(roots, s.Props, s.Body)
-		for _, m := range s.Margins {
-			roots = append(roots, m.Root)
-		}
+		roots = append(roots, s.Props)
 	}
 	var size, paragraphs, runs, characters int
 	for n := range (&Node{Kids: roots}).All {

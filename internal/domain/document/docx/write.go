@@ -4,10 +4,10 @@ import (
 	"archive/zip"
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/flate"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -22,7 +22,7 @@ const (
 func (f *File) Write(out io.Writer) error {
 	z := zip.NewWriter(out)
 	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
-	p := &packer{margins: map[string]string{}, images: map[*Image]string{}}
+	p := &packer{margins: map[string]string{}, images: map[*Image]string{}, even: f.hasEvenMargins()}
 	body := &Node{Name: "w:body", More: func(yield func(*Node) bool) { p.yieldBody(f.Sections, yield) }}
 	w, err := z.Create("word/document.xml")
 	if err != nil {
@@ -32,13 +32,13 @@ func (f *File) Write(out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	p.listOffset = 0
 	for _, part := range f.sharedParts() {
 		if *part.root != nil {
 			p.addPart(part.kind, part.kind+".xml", *part.root)
 		}
 	}
-	p.addPart("settings", "settings.xml", New("w:settings").Add(New("w:compat").Add(
-		New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", "15"))))
+	p.addPart("settings", "settings.xml", f.settings())
 	p.files = append(p.files, packedFile{"word/_rels/document.xml.rels", encodeRelationships(append(rels, p.parts...))},
 		packedFile{"_rels/.rels", encodeRelationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packedFile{"[Content_Types].xml", p.contentTypes()})
 	for _, file := range p.files {
@@ -51,6 +51,19 @@ func (f *File) Write(out io.Writer) error {
 		}
 	}
 	return z.Close()
+}
+
+// settings returns the file's settings. One without any is laid out as by current versions of Word.
+func (f *File) settings() *Node {
+	settings := f.Settings
+	if settings == nil {
+		settings = New("w:settings").Add(New("w:compat").Add(
+			New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", "15")))
+	}
+	if f.hasEvenMargins() {
+		return Merge(settings, New("w:settings").Add(New("w:evenAndOddHeaders")))
+	}
+	return settings
 }
 
 // Bytes returns the content of the .docx file.
@@ -67,6 +80,10 @@ type packer struct {
 	margins  map[string]string // ids by content
 	images   map[*Image]string
 	drawings int
+	// even means that even pages have their own headers and footers, which Word sets for a whole file.
+	even bool
+	// listOffset is that of the section that is being written.
+	listOffset int
 }
 
 type packedFile struct {
@@ -77,6 +94,7 @@ type packedFile struct {
 // yieldBody yields the paragraphs and tables of each section, then its w:sectPr. It adds the headers and footers to the package.
 func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	for i, s := range sections {
+		p.listOffset = s.ListOffset
 		last := ""
 		for n := range s.Body.Children {
 			last = n.Name
@@ -101,22 +119,20 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 // addHeadersAndFooters adds a section's headers and footers as parts, and returns the references to them. A missing one is
 // written empty, or Word would repeat that of the section before.
 func (p *packer) addHeadersAndFooters(s Section) (all []*Node) {
-	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
-		for _, pages := range []string{"default", "first"} {
-			root := New(place.Name).Add(Hairline())
-			if i := slices.IndexFunc(s.Margins, func(m Margin) bool { return m.Root.Name == place.Name && m.First == (pages == "first") }); i >= 0 {
-				root = s.Margins[i].Root
-			} else if pages == "first" && !s.Props.On("w:titlePg") {
+	for _, place := range marginPlaces {
+		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {
+			if pages == FirstPage && !s.Props.On("w:titlePg") || pages == EvenPages && !p.even {
 				continue
 			}
+			root := cmp.Or(s.Margin(place.root, pages), New(place.root).Add(Hairline()))
 			var content strings.Builder
 			_, _ = p.encode(&content, root) // a builder does not fail
 			id, known := p.margins[content.String()]
 			if !known {
-				id = p.addPart(place.Value, fmt.Sprintf("%s%d.xml", place.Value, len(p.margins)+1), root)
+				id = p.addPart(place.kind, fmt.Sprintf("%s%d.xml", place.kind, len(p.margins)+1), root)
 				p.margins[content.String()] = id
 			}
-			all = append(all, New("w:"+place.Value+"Reference", "w:type", pages, "r:id", id))
+			all = append(all, New("w:"+place.kind+"Reference", "w:type", string(pages), "r:id", id))
 		}
 	}
 	return all
@@ -202,10 +218,13 @@ func (e *encoder) writeNode(n *Node) {
 			e.drawings++
 			a.Value = strconv.Itoa(e.drawings)
 		}
+		if n.Name == "w:numId" && e.listOffset > 0 && n.Int(a.Name) > 0 {
+			a.Value = strconv.Itoa(n.Int(a.Name) + e.listOffset)
+		}
 		e.write(" ", a.Name, `="`, Escape(a.Value), `"`)
 	}
 	switch {
-	case n.Name == "w:t":
+	case n.Name == "w:t", n.Name == "w:instrText":
 		e.write(` xml:space="preserve"`)
 	case n.Name == "a:blip" && n.Image != nil:
 		e.write(` r:embed="`, e.addImage(n.Image), `"`)

@@ -1,6 +1,8 @@
 package fill
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +13,15 @@ import (
 type Template struct {
 	file     *docx.File
 	sections []section
+	words    map[string]string
+	// Notes tell the user what the template will not do that it seems to.
+	Notes []string
+}
+
+// Mentions reports whether the template has a placeholder or block. word is what follows the name, as in {{name：word}}.
+func (t *Template) Mentions(name string) (word string, ok bool) {
+	word, ok = t.words[name]
+	return word, ok
 }
 
 type section struct {
@@ -26,7 +37,6 @@ type step struct {
 	fixed bool
 	// divides means that the step is or contains a block with the layout 分列, which makes one cell for each list item.
 	divides bool
-	item    *docx.ListItem
 
 	tag   *tag
 	field *Field
@@ -39,11 +49,11 @@ var (
 	itemField     = &Field{Name: itemName, Type: Text}
 )
 
-// Compile resolves the placeholders of a Word file against the fields in scopes, outermost first, and returns the template. It modifies
-// and retains file. Errors are for the user: they name an unknown, missing or malformed placeholder.
+// Compile resolves the placeholders of a flattened Word file against the fields in scopes, outermost first, and returns the template.
+// It modifies and retains file. Errors are for the user: they name an unknown, missing or malformed placeholder.
 func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
-	c := &compiler{tags: tags{}, lists: file.Flatten(), scopes: scopes, used: map[*Field]bool{}}
-	t := &Template{file: file}
+	c := &compiler{tags: tags{}, scopes: scopes, used: map[*Field]bool{}, words: map[string]string{}}
+	t := &Template{file: file, words: c.words}
 	for _, s := range file.Sections {
 		body, err := c.compilePart(s.Body)
 		if err != nil {
@@ -65,17 +75,26 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	if missing := c.missingFields(slices.Concat(scopes...), ""); len(missing) > 0 {
 		return nil, templateError("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
 	}
+	t.Notes = c.notes
 	return t, nil
 }
 
 type compiler struct {
 	tags    tags
-	lists   map[*docx.Node]docx.ListItem
 	scopes  [][]*Field
 	open    []*Field // the lists that are being repeated
 	used    map[*Field]bool
 	printed int // placeholders so far
 	unknown []string
+	words   map[string]string // of each field that the template mentions, by its name
+	notes   []string
+}
+
+// note adds a sentence to c.notes, once.
+func (c *compiler) note(text string) {
+	if !slices.Contains(c.notes, text) {
+		c.notes = append(c.notes, text)
+	}
 }
 
 // compilePart finds and pairs the tags of a body, header or footer, and compiles it. It modifies the tree.
@@ -96,21 +115,49 @@ func (c *compiler) compilePart(root *docx.Node) (*step, error) {
 
 // compileElement compiles an XML element and its children, and marks it as fixed if nothing in it depends on the values.
 func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
-	if n.Name == "w:p" {
+	switch {
+	case n.Name == "w:p":
 		if err := c.checkSingleBraces(n); err != nil {
 			return nil, err
 		}
+		if m := fixedSerial.FindStringSubmatch(docx.Text(n)); m != nil {
+			c.note("“" + m[1] + "”会印在每一份文书上。要一份一个号，请改成 {{发文字号}}。")
+		}
+	case n.Name == wordArt:
+		return c.compileWordArt(n), nil
+	case n.Name == "w:instrText" && strings.ContainsAny(n.Text, "{｛"):
+		c.note("带圈字符、合并字符里的占位符不会填写，会原样印出来。请把它写在外面。")
 	}
 	s = &step{node: n}
 	if s.kids, err = c.compileNodes(n.Kids); err != nil {
 		return nil, err
 	}
-	if item, ok := c.lists[n]; ok {
-		s.item = &item
-	}
-	s.fixed = s.item == nil && !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!needsFinalParagraph(n) || endsInParagraph(n))
+	s.fixed = !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!needsFinalParagraph(n) || endsInParagraph(n))
 	s.divides = hasSplitCell(s.kids)
 	return s, nil
+}
+
+// fixedSerial matches a paragraph that is a typed document number, such as 望办发〔2026〕1号, alone or before the signer.
+var fixedSerial = regexp.MustCompile(`^[\s　]*([^\s　，。：]{0,16}[〔\[［【(（][\dXx× ]{2,4}[〕\]］】)）] ?第? ?[\dXx×□]* ?号)[\s　]*(?:签发人|$)`)
+
+// wordArt is the element whose attribute "string" holds the text of WordArt (艺术字).
+const wordArt = "v:textpath"
+
+// compileWordArt compiles the placeholders of text in a piece of WordArt. It leaves any other tag as it is written, with a note.
+func (c *compiler) compileWordArt(n *docx.Node) *step {
+	s, text, at := &step{node: n}, n.Attr("string"), 0
+	literal := func(text string) *step { return &step{node: docx.Run(nil, text), fixed: true} }
+	for _, m := range tagPattern.FindAllStringSubmatchIndex(text, maxTags) {
+		value := c.findInScopes(parseTag(text[m[2]:m[3]]))
+		if value.field == nil || value.field.Type != Text || value.tag.sign != "" {
+			c.note("艺术字里有不能填写的占位符，会原样印出来。艺术字里只能写「可用的占位符」中的单项文字。")
+			continue
+		}
+		c.used[value.field] = true
+		s.kids, at = append(s.kids, literal(text[at:m[0]]), value), m[1]
+	}
+	s.kids, s.fixed = append(s.kids, literal(text[at:])), at == 0
+	return s
 }
 
 // hasSplitCell reports whether steps contain a block with the layout 分列 (one cell for each list item), not counting nested tables.
@@ -142,14 +189,24 @@ func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 	return steps, nil
 }
 
-// resolve returns a step for t, with its field from the innermost scope that has it. An unknown name is added to c.unknown.
-func (c *compiler) resolve(t *tag) *step {
+// findInScopes returns a step for t, with its field from the innermost scope that has it. The field is nil if none has.
+func (c *compiler) findInScopes(t *tag) *step {
+	bare, word, _ := strings.Cut(t.name, ":")
 	for up := range c.scopes {
 		for _, f := range c.scopes[len(c.scopes)-1-up] {
-			if normalizeName(f.Name) == t.name {
+			if normalizeName(f.Name) == t.name || f.takesWord && f.Name == bare {
+				c.words[f.Name] = cmp.Or(c.words[f.Name], excerpt(word))
 				return &step{tag: t, field: f, up: up}
 			}
 		}
+	}
+	return &step{tag: t}
+}
+
+// resolve is findInScopes, and adds an unknown name to c.unknown.
+func (c *compiler) resolve(t *tag) *step {
+	if s := c.findInScopes(t); s.field != nil {
+		return s
 	}
 	name := t.String()
 	if list := findEnclosingField(slices.Concat(c.scopes...), t.name); list != nil {
@@ -208,6 +265,9 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 		c.scopes, c.open = append(slices.Clip(scopes), append(slices.Clip(f.Fields), positionField)), append(open, f)
 	case f.Type == Group:
 		c.scopes = append(slices.Clip(scopes), f.Fields)
+	}
+	if t.layout != "" && (&docx.Node{Kids: nodes}).Find("w:numPr") != nil {
+		c.note(t.String() + " 里的自动编号会一直往下编。每一项都要从头编号的，请把编号打成文字。")
 	}
 	s.kids, err = c.compileNodes(nodes)
 	c.scopes, c.open = scopes, open

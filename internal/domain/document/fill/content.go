@@ -1,8 +1,8 @@
 package fill
 
 import (
+	"slices"
 	"strconv"
-	"strings"
 
 	"gongzhi/internal/domain/document/docx"
 )
@@ -19,47 +19,46 @@ func newInlinePicture(img Image, name string) *docx.Node {
 		n("a:graphic").Add(n("a:graphicData", "uri", "http://schemas.openxmlformats.org/drawingml/2006/picture").Add(picture))))
 }
 
-// listCounts holds the number of items so far in each numbered list, by level.
-type listCounts map[string]*[9]int
+// lineEnd stands in a filled paragraph where a value has a line break.
+var lineEnd = &docx.Node{}
 
-// nextNumber counts one more paragraph of a list, restarts the deeper levels, and returns its number, such as （二）, or a bullet.
-func (c listCounts) nextNumber(item docx.ListItem) string {
-	if c[item.List] == nil {
-		c[item.List] = new([9]int)
+// splitLines returns a paragraph for each line of the filled paragraph p. Word would stretch a justified line that ends in a line
+// break, and not indent the next one. The paragraphs share p's space before and after, and only the first has its number.
+func splitLines(p *docx.Node) []*docx.Node {
+	lines := []*docx.Node{docx.New("w:p")}
+	for _, k := range p.Kids {
+		switch {
+		case k == lineEnd:
+			lines = append(lines, docx.New("w:p"))
+		case k.Name != "w:pPr":
+			lines[len(lines)-1].Add(k)
+		}
 	}
-	seen := c[item.List]
-	seen[item.Level]++
-	clear(seen[item.Level+1:])
-	own := item.Levels[item.Level]
-	if own.Val("w:numFmt") == "bullet" {
-		return "• "
+	props := p.Child("w:pPr")
+	for i, line := range lines {
+		changes := docx.New("w:pPr")
+		if i > 0 {
+			changes = continuationProps(props)
+		}
+		if i < len(lines)-1 {
+			changes.Add(docx.New("w:spacing", "w:after", "0", "w:afterLines", "0"))
+		}
+		line.Kids = slices.Insert(line.Kids, 0, docx.Merge(props, changes))
 	}
-	text := excerpt(own.Val("w:lvlText"))
-	for i, level := range item.Levels {
-		text = strings.ReplaceAll(text, "%"+strconv.Itoa(i+1), formatNumeral(level.Child("w:start").Int("w:val")+max(1, seen[i])-1, level.Val("w:numFmt")))
-	}
-	if own.Val("w:suff") == "nothing" {
-		return text
-	}
-	return text + " "
+	return lines
 }
 
-// formatNumeral writes n in a Word numbering format (w:numFmt): 二, ②, b or B. It falls back to decimal digits.
-func formatNumeral(n int, format string) string {
-	switch {
-	case n < 1 || n > 99:
-	case strings.Contains(format, "Counting"):
-		digits := []string{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"}
-		if n < 10 {
-			return digits[n]
-		}
-		return strings.TrimPrefix(digits[n/10], "一") + "十" + digits[n%10]
-	case strings.HasPrefix(format, "decimalEnclosedCircle") && n <= 20:
-		return string(rune('①' + n - 1))
-	case format == "lowerLetter" && n <= 26:
-		return string(rune('a' + n - 1))
-	case format == "upperLetter" && n <= 26:
-		return string(rune('A' + n - 1))
+// continuationProps returns the properties that turn a paragraph with props into a later line of it.
+func continuationProps(props *docx.Node) *docx.Node {
+	changes := docx.New("w:pPr").Add(docx.New("w:spacing", "w:before", "0", "w:beforeLines", "0"))
+	if props.On("w:pageBreakBefore") {
+		changes.Add(docx.Val("w:pageBreakBefore", "0"))
 	}
-	return strconv.Itoa(n)
+	if props.Child("w:numPr") != nil {
+		changes.Add(docx.New("w:numPr").Add(docx.Val("w:numId", "0")))
+	}
+	if props.Child("w:ind").Int("w:hanging") > 0 {
+		changes.Add(docx.New("w:ind", "w:firstLine", "0", "w:firstLineChars", "0"))
+	}
+	return changes
 }

@@ -40,6 +40,8 @@ type Field struct {
 	// Fields are the placeholders inside a list or a group.
 	Fields []*Field
 	index  []int
+	// takesWord means that a template may write {{name：word}}. See Template.Mentions.
+	takesWord bool
 }
 
 // The placeholders that every list has.
@@ -55,7 +57,8 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if name == "" {
 			continue
 		}
-		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", Either: option == "either", index: f.Index}
+		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", Either: option == "either", index: f.Index,
+			takesWord: option == "word"}
 		if err := field.setType(f.Type); err != nil {
 			return nil, fmt.Errorf("%s.%s: %w", t, f.Name, err)
 		}

@@ -14,18 +14,19 @@ func (t *Template) Fill(values ...any) *docx.File {
 	for _, v := range values {
 		sc = &scope{value: reflect.Indirect(reflect.ValueOf(v)), outer: sc}
 	}
-	file := &docx.File{Fonts: t.file.Fonts, Theme: t.file.Theme}
+	file := *t.file
+	file.Sections = nil
 	for i, s := range t.sections {
 		from := t.file.Sections[i]
 		filled := docx.Section{Props: from.Props, Body: &docx.Node{Name: "w:body", More: func(yield func(*docx.Node) bool) {
-			(&filler{counts: listCounts{}}).yieldSteps(s.body.kids, sc, yield)
+			(&filler{}).yieldSteps(s.body.kids, sc, yield)
 		}}}
 		for j, m := range s.margins {
-			filled.Margins = append(filled.Margins, docx.Margin{First: from.Margins[j].First, Root: (&filler{counts: listCounts{}}).fillElement(m, sc)})
+			filled.Margins = append(filled.Margins, docx.Margin{Pages: from.Margins[j].Pages, Root: (&filler{}).fillElement(m, sc)})
 		}
 		file.Sections = append(file.Sections, filled)
 	}
-	return file
+	return &file
 }
 
 type scope struct {
@@ -51,7 +52,6 @@ func (sc *scope) lookup(s *step) reflect.Value {
 
 // filler holds the state of one pass over a part.
 type filler struct {
-	counts listCounts
 	// shares are the cells that a split made, each with the number of cells that share the original's width.
 	shares map[*docx.Node]share
 }
@@ -64,17 +64,26 @@ func (f *filler) yieldSteps(steps []*step, sc *scope, yield func(*docx.Node) boo
 		more := true
 		switch {
 		case s.tag == nil:
-			if n := f.fillElement(s, sc); n != nil {
-				more = yield(n)
-			}
+			more = yieldElement(f.fillElement(s, sc), yield)
 		case s.tag.sign == "":
-			if n := placeholderRun(s, sc.lookup(s)); n != nil {
-				more = yield(n)
-			}
+			more = yieldValue(s, sc.lookup(s), yield)
 		default:
 			more = f.yieldBlock(s, sc, yield)
 		}
 		if !more {
+			return false
+		}
+	}
+	return true
+}
+
+// yieldElement yields n unless it is nil, and a paragraph of several lines as several paragraphs. False means stop.
+func yieldElement(n *docx.Node, yield func(*docx.Node) bool) bool {
+	if n == nil || !slices.Contains(n.Kids, lineEnd) {
+		return n == nil || yield(n)
+	}
+	for _, line := range splitLines(n) {
+		if !yield(line) {
 			return false
 		}
 	}
@@ -94,7 +103,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 		return s.node
 	}
 	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image}
-	if n.Name == "w:tbl" && !s.divides && !hasNumberedParagraph(s) {
+	if n.Name == "w:tbl" && !s.divides {
 		head := slices.IndexFunc(s.kids, func(k *step) bool { return !k.fixed })
 		n.Kids = f.collectSteps(s.kids[:head], sc)
 		n.More = func(yield func(*docx.Node) bool) { f.yieldSteps(s.kids[head:], sc, yield) }
@@ -103,60 +112,48 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	n.Kids = f.collectSteps(s.kids, sc)
 	switch {
 	case n.Name == "w:p":
-		return f.finishParagraph(s, n)
+		return finishParagraph(s, n)
+	case n.Name == wordArt:
+		return (&docx.Node{Name: n.Name, Attrs: n.Attrs}).Set("string", docx.Text(n))
 	case n.Name == "w:tr" && n.Child("w:tc") == nil:
 		return nil
 	case n.Name == "w:tbl" && s.divides:
 		return f.rebuildGrid(n)
 	case needsFinalParagraph(n) && !endsInParagraph(n):
-		n.Add(docx.New("w:p"))
+		n.Add(docx.BlankLine())
 	}
 	return n
 }
 
-// hasNumberedParagraph reports whether s is or contains a paragraph that Word numbers. A table with one is filled at once, because
-// a lazily filled table may be read twice, which would count its numbers twice.
-func hasNumberedParagraph(s *step) bool {
-	return s.item != nil || slices.ContainsFunc(s.kids, hasNumberedParagraph)
-}
-
-// finishParagraph adds the list number to the filled paragraph p, and makes its line high enough for a picture. It returns nil if
-// p's blocks left it empty.
-func (f *filler) finishParagraph(s *step, p *docx.Node) *docx.Node {
+// finishParagraph makes the line of the filled paragraph p high enough for a picture. It returns nil if p's blocks left it empty.
+func finishParagraph(s *step, p *docx.Node) *docx.Node {
 	props := p.Child("w:pPr")
 	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
 		return nil
 	}
-	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing") != nil }) {
+	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing", "wp:inline") != nil }) {
 		p.Kids[0] = docx.Merge(props, docx.New("w:pPr").Add(docx.New("w:spacing", "w:lineRule", "atLeast"))) // an exact line would cut the picture
-	}
-	if s.item != nil {
-		p.Kids = slices.Insert(p.Kids, 1, docx.Run(props.Child("w:rPr"), f.counts.nextNumber(*s.item)))
 	}
 	return p
 }
 
-// placeholderRun returns the run of a placeholder, or nil if it prints nothing. The text is never read for placeholders again.
-func placeholderRun(s *step, v reflect.Value) *docx.Node {
-	run := &docx.Node{Name: "w:r", Kids: append(make([]*docx.Node, 0, 2), s.tag.props)}
+// yieldValue yields the runs of a placeholder, with lineEnd between the lines of a text. The text is never read for placeholders
+// again. False means stop.
+func yieldValue(s *step, v reflect.Value, yield func(*docx.Node) bool) bool {
 	if s.field.Type == Picture {
 		if !hasValue(v) {
-			return nil
+			return true
 		}
 		img, _ := reflect.Indirect(v).Interface().(Image)
-		return run.Add(newInlinePicture(img, s.field.Name))
+		return yield(docx.New("w:r").Add(s.tag.props, newInlinePicture(img, s.field.Name)))
 	}
-	text := formatValue(v)
-	if text == "" {
-		return nil
-	}
-	for line := range strings.SplitSeq(text, "\n") {
-		if len(run.Kids) > 1 {
-			run.Add(docx.New("w:br"))
+	for line := range strings.Lines(formatValue(v)) {
+		text, ends := strings.CutSuffix(line, "\n")
+		if text != "" && !yield(docx.Run(s.tag.props, text)) || ends && !yield(lineEnd) {
+			return false
 		}
-		run.Add(&docx.Node{Name: "w:t", Text: line})
 	}
-	return run
+	return true
 }
 
 // yieldBlock yields the content of a block: not at all, once, or once for each list item, depending on its value. It reports whether

@@ -124,15 +124,31 @@ func (c *compiler) buildSection() docx.Section {
 	}
 	s := docx.Section{Body: c.body, Props: docx.New("w:sectPr").Add(size, docx.New("w:pgMar", "w:top", n(p.Top), "w:right", n(p.Right),
 		"w:bottom", n(p.Bottom), "w:left", n(p.Left), "w:header", n(max(0, p.Top/2-160)), "w:footer", n(max(0, p.Bottom/2-160)), "w:gutter", "0"))}
-	if c.footer == nil && c.page["numbers"] != "off" {
+	if c.page["numbers"] == "official" {
+		c.addOfficialPageNumbers(&s)
+	} else if c.footer == nil && c.page["numbers"] != "off" {
 		c.compileLine("@footer 第 %PAGE% 页")
 	}
 	for _, root := range []*docx.Node{c.header, c.footer} {
 		if root != nil {
-			s.Margins = append(s.Margins, docx.Margin{Root: root})
+			s.Margins = append(s.Margins, docx.Margin{Pages: docx.OtherPages, Root: root})
 		}
 	}
 	return s
+}
+
+// addOfficialPageNumbers adds the footers of GB/T 9704-2012, 7.5: a number of 14 points between two dashes that are 7 mm below the
+// text area, one character from the right on odd pages and from the left on even ones.
+func (c *compiler) addOfficialPageNumbers(s *docx.Section) {
+	const line = 21 * point
+	add := func(pages docx.Pages, place string) {
+		number := c.compileParagraph("[font=宋体 size=14 "+place+"] — %PAGE% —", nil)
+		s.Margins = append(s.Margins, docx.Margin{Pages: pages, Root: docx.New("w:ftr").Add(number)})
+	}
+	add(docx.OtherPages, "right outset=4.9")
+	add(docx.EvenPages, "left inset=4.9")
+	s.Props.Child("w:pgMar").Set("w:footer", strconv.Itoa(s.Page().Bottom-c.parseNumber("7", millimetre)-line/2))
+	s.Props.Add(docx.New("w:pgNumType", "w:start", "1"))
 }
 
 func (c *compiler) buildStyles() *docx.Node {

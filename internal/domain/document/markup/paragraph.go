@@ -41,9 +41,9 @@ func (c *compiler) compileParagraph(line string, defaults options) *docx.Node {
 	return c.formatParagraph(text, own.withDefaults(defaults))
 }
 
-var inlineMarks = regexp.MustCompile(`\*\*|__|%PAGE%|%NUMPAGES%`)
+var inlineMarks = regexp.MustCompile(`\*\*|__|~~|%PAGE%|%NUMPAGES%`)
 
-// formatParagraph builds a Word paragraph from a text with inline marks: ** for bold, __ for underline, and page number fields.
+// formatParagraph builds a Word paragraph from a text with inline marks: ** for bold, __ for underline, ~~ for 楷体, and page numbers.
 func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 	p := docx.New("w:p").Add(docx.Merge(c.paragraphProps(o), docx.New("w:pPr").Add(c.runProps(o))))
 	o = maps.Clone(o)
@@ -55,7 +55,7 @@ func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 		if i == len(marks) {
 			break
 		}
-		switch style := map[string]string{"**": "bold", "__": "underline"}[marks[i]]; {
+		switch style := map[string]string{"**": "bold", "__": "underline", "~~": "kai"}[marks[i]]; {
 		case style == "":
 			p.Add(docx.New("w:fldSimple", "w:instr", strings.Trim(marks[i], "%")).Add(docx.Run(c.runProps(o), "1")))
 		case o.has(style):
@@ -70,10 +70,14 @@ func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 // runProps returns the Word run properties (w:rPr) for the options. An unknown font fails the compilation.
 func (c *compiler) runProps(o options) *docx.Node {
 	props := docx.New("w:rPr")
-	if o.has("font") {
-		name, known := fonts[o["font"]]
+	font := o["font"]
+	if o.has("kai") {
+		font = "楷体"
+	}
+	if font != "" {
+		name, known := fonts[font]
 		if !known {
-			c.recordFirstError("unknown font %s", o["font"])
+			c.recordFirstError("unknown font %s", font)
 		}
 		props.Add(docx.New("w:rFonts", "w:ascii", name, "w:hAnsi", name, "w:eastAsia", name, "w:hint", "eastAsia"))
 	}

@@ -30,7 +30,7 @@ func (c *compiler) startTable(words string) {
 		t.columns = append(t.columns, c.parseNumber(word, 100))
 		sum += t.columns[len(t.columns)-1]
 	}
-	t.options = c.parseOptions(strings.Join(named, " "), paragraphOptions+"borders height top ")
+	t.options = c.parseOptions(strings.Join(named, " "), paragraphOptions+"borders height top imprint ")
 	width, grid := c.pageLayout().TextWidth(), docx.New("w:tblGrid")
 	for i := range t.columns {
 		t.columns[i] = t.columns[i] * width / max(1, sum)
@@ -43,7 +43,23 @@ func (c *compiler) startTable(words string) {
 	padding := []string{"w:w", "108", "w:type", "dxa"}
 	t.node = docx.New("w:tbl").Add(docx.New("w:tblPr").Add(docx.New("w:tblW", "w:w", strconv.Itoa(width), "w:type", "dxa"), docx.Val("w:jc", "center"),
 		borders, docx.New("w:tblLayout", "w:type", "fixed"), docx.New("w:tblCellMar").Add(docx.New("w:left", padding...), docx.New("w:right", padding...))), grid)
+	if t.options.has("imprint") {
+		t.node.Kids[0] = docx.Merge(t.node.Kids[0], imprintProps(c.pageLayout()))
+	}
 	c.table = t
+}
+
+// imprintProps returns the properties of the table that ends an official document (版记, GB/T 9704-2012, 7.4.1). It stands at the
+// bottom of the last page's text area, between two lines of 0.35 mm. LibreOffice floats so wide a table only if it is anchored
+// to the page.
+func imprintProps(page docx.Page) *docx.Node {
+	line := []string{"w:val", "single", "w:sz", "8", "w:space", "0", "w:color", "000000"}
+	none := []string{"w:w", "0", "w:type", "dxa"}
+	return docx.New("w:tblPr").Add(
+		docx.New("w:tblpPr", "w:vertAnchor", "margin", "w:horzAnchor", "page", "w:tblpX", strconv.Itoa(page.Left), "w:tblpYSpec", "bottom"),
+		docx.Val("w:tblOverlap", "never"),
+		docx.New("w:tblCellMar").Add(docx.New("w:left", none...), docx.New("w:right", none...)),
+		docx.New("w:tblBorders").Add(docx.New("w:top", line...), docx.New("w:bottom", line...)))
 }
 
 func (c *compiler) endTable() {

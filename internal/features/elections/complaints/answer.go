@@ -20,6 +20,14 @@ import (
 //go:embed answer.txt
 var answerTemplate string
 
+const answerRedHead = `# [after=29] 选举结果申诉答复书
+{{申诉人}}：
+[indent] 您就{{选举}}提出的{{事项}}，本机关于{{收到日期}}收到，登记编号{{办件编号}}。现答复如下：
+## [indent] 一、处理决定
+[indent] {{处理决定}}
+## [indent] 二、事实和理由
+[indent] {{事实和理由}}`
+
 // Answer holds the placeholders of the written answer.
 type Answer struct {
 	To       string    `doc:"申诉人,required" help:"申诉人的姓名"`
@@ -31,10 +39,14 @@ type Answer struct {
 	Signed   string    `doc:"答复机关" help:"作出决定的街道办事处或者区政府"`
 }
 
+// IssuerName returns the body that has decided.
+func (a Answer) IssuerName() string { return a.Signed }
+
 // Answers returns the document kind of the written answer to a complaint. Only users who may see the complainant's name may read it.
 func Answers() document.Kind {
 	return document.Define(document.Spec[Answer]{
 		Key: "election.complaint_answer", Title: "申诉答复书", Procedures: []procedure.Kind{electing.Complaint}, Template: answerTemplate,
+		RedHeadText: answerRedHead,
 		Sample: Answer{To: "示例-申诉人", Election: "示例社区第 7 届居民委员会换届选举", What: "申诉", Received: time.Date(2026, 11, 23, 0, 0, 0, 0, calendar.Zone),
 			Decision: "经调查，申诉不成立，维持选举结果。", Reasons: "计票当众进行，有监票人签字的计票单为证。", Signed: "示例街道办事处"},
 		MayRead: func(_ context.Context, c document.Case) error {

@@ -134,7 +134,7 @@ func (p actDocument[T]) toDocument() document.Document[T] {
 	if len(notes) > 0 {
 		p.title += "（" + strings.Join(notes, "，") + "）"
 	}
-	return document.Document[T]{ID: p.id, Title: p.title, At: p.At, Data: func(context.Context) (T, error) { return p.data, nil }}
+	return document.Document[T]{ID: p.id, Title: p.title, At: p.At, Draft: p.Draft, Data: func(context.Context) (T, error) { return p.data, nil }}
 }
 
 // evaluationFields are the private fields of the forms that documents of the evaluation print.

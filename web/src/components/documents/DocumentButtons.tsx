@@ -6,8 +6,16 @@ import { downloadDocuments } from "./api";
 import { type DocumentChoice, documentPrintPath } from "./choice";
 import "./documents.css";
 
-/** Preview, print and download of some documents. */
-export function DocumentButtons(choice: DocumentChoice) {
+/** Preview, print and download of some documents. With `wordOnly` a browser cannot print their template. */
+export function DocumentButtons({ wordOnly, ...choice }: DocumentChoice & { wordOnly: boolean | undefined }) {
+  if (wordOnly) {
+    return (
+      <span className="document-buttons">
+        <span className="muted">本区的式样要用 Word 打印</span>
+        <DownloadButton {...choice} />
+      </span>
+    );
+  }
   return (
     <span className="document-buttons">
       <Link to={documentPrintPath(choice)}>

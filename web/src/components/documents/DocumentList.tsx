@@ -30,7 +30,7 @@ export function DocumentList({ number, kinds }: { number: string; kinds?: string
                   <strong className={d.at ? undefined : "muted"}>{d.title}</strong>
                   <span className="muted">{standing(d)}</span>
                 </span>
-                {d.at && <DocumentButtons kind={d.kind} cases={[number]} id={d.id} />}
+                {d.at && <DocumentButtons kind={d.kind} cases={[number]} id={d.id} wordOnly={d.word_only} />}
               </li>
             ))}
           </ul>
@@ -81,7 +81,9 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                       <span className="muted">{without.map((n) => names[n]).join("、")}没有这一种要打印</span>
                     )}
                   </span>
-                  {ready.length > 0 && <DocumentButtons kind={kind} cases={numbers} />}
+                  {ready.length > 0 && (
+                    <DocumentButtons kind={kind} cases={numbers} wordOnly={ready.some((d) => d.word_only)} />
+                  )}
                 </li>
               );
             })}

@@ -6,6 +6,7 @@ import { useDocumentPage, useDocuments } from "./api";
 import type { DocumentChoice } from "./choice";
 import { DownloadButton } from "./DocumentButtons";
 import { DocumentView } from "./DocumentView";
+import { isWordOnly } from "../../lib/printing";
 import { Loaded } from "../Loaded";
 import { useFilters } from "../useFilters";
 import "../print.css";
@@ -25,13 +26,16 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
   const page = useDocumentPage(choice);
   const changed = useDocuments(cases).data?.some((d) => d.kind === kind && (!id || d.id === id) && d.newer_template);
   const ready = page.data !== undefined;
+  const wordOnly = isWordOnly(page.data);
   const atOnce = search.has("print");
   useEffect(() => {
     if (ready && atOnce) {
       set({ print: undefined });
-      void document.fonts.ready.then(() => window.print());
+      if (!wordOnly) {
+        void document.fonts.ready.then(() => window.print());
+      }
     }
-  }, [ready, atOnce, set]);
+  }, [ready, atOnce, wordOnly, set]);
   const [only, second] = cases;
   return (
     <div className="print-page">
@@ -46,14 +50,16 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
           ))}
         <span className="document-buttons">
           <DownloadButton {...choice} />
-          <Button
-            type="primary"
-            icon={<PrinterOutlined aria-hidden />}
-            disabled={!ready}
-            onClick={() => window.print()}
-          >
-            打印
-          </Button>
+          {!wordOnly && (
+            <Button
+              type="primary"
+              icon={<PrinterOutlined aria-hidden />}
+              disabled={!ready}
+              onClick={() => window.print()}
+            >
+              打印
+            </Button>
+          )}
         </span>
       </div>
       {changed && (

@@ -40,7 +40,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
       names: made.map((d) => d.title),
       rows: made.map((d) => (
         <Row key={`${d.kind} ${d.id}`} name={d.title} at={d.at}>
-          <DocumentButtons kind={d.kind} cases={[number]} id={d.id} />
+          <DocumentButtons kind={d.kind} cases={[number]} id={d.id} wordOnly={d.word_only} />
         </Row>
       )),
     },

@@ -7,7 +7,7 @@ import type { DocumentKind } from "../../api/types";
 import { DocumentView } from "../../components/documents/DocumentView";
 import { Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { checkTemplate, resetTemplate, saveTemplate, templateLink, useSample } from "./api";
+import { checkTemplate, readRedHead, resetTemplate, saveTemplate, templateLink, useSample } from "./api";
 
 /** The template in force with its preview. A chosen file is checked and previewed before it is saved. */
 export function TemplateFiles({ district, kind }: { district: string; kind: DocumentKind }) {
@@ -26,7 +26,12 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
     },
     onSettled: () => client.invalidateQueries({ queryKey: keys.documentTemplates() }),
   });
-  const error = check.error ?? change.error;
+  const choose = (file: File) => {
+    change.reset();
+    check.mutate(file);
+  };
+  const redHead = useMutation({ mutationFn: () => readRedHead(path), onSuccess: choose });
+  const error = check.error ?? change.error ?? redHead.error;
   return (
     <div className="stack">
       <p>
@@ -44,8 +49,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
           onChange={(e) => {
             const file = e.target.files?.[0];
             if (file) {
-              change.reset();
-              check.mutate(file);
+              choose(file);
             }
             e.target.value = "";
           }}
@@ -53,6 +57,11 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         <Button loading={check.isPending} onClick={() => input.current?.click()}>
           上传模板
         </Button>
+        {kind.red_head && (
+          <Button loading={redHead.isPending} onClick={() => redHead.mutate()}>
+            改用红头式样
+          </Button>
+        )}
         {now?.name && (
           <Popconfirm title="此后成文的文书改用内置模板？" okText="恢复" onConfirm={() => change.mutate(undefined)}>
             <Button>恢复内置模板</Button>
@@ -62,21 +71,23 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
       {error && <Alert type="error" showIcon title="模板没有换" description={errorMessage(error)} />}
       {check.data && (
         <Alert
-          type="info"
+          type={check.data.word_only || check.data.notes ? "warning" : "info"}
           showIcon
           title={`“${check.variables.name}”可以用，还没有保存。请看下面的预览。`}
           description={
-            <span className="document-buttons">
-              <Button type="primary" loading={change.isPending} onClick={() => change.mutate(check.variables)}>
-                启用这份模板
-              </Button>
-              <Button onClick={() => check.reset()}>不用</Button>
-            </span>
+            <>
+              <Review of={check.data} />
+              <span className="document-buttons">
+                <Button type="primary" loading={change.isPending} onClick={() => change.mutate(check.variables)}>
+                  启用这份模板
+                </Button>
+                <Button onClick={() => check.reset()}>不用</Button>
+              </span>
+            </>
           }
         />
       )}
       <h2>用示例数据预览</h2>
-      {(check.data || now?.name) && <p className="muted">有图片和文本框的，请下载 Word 文件打印。</p>}
       {check.data ? (
         <DocumentView html={check.data.html} small />
       ) : (
@@ -101,5 +112,22 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         </details>
       )}
     </div>
+  );
+}
+
+/** What the preview cannot show of a checked file, and what the check has changed in it. */
+function Review({ of: { word_only, notes } }: { of: Awaited<ReturnType<typeof checkTemplate>> }) {
+  if (!word_only && !notes) {
+    return null;
+  }
+  return (
+    <ul aria-label="须留意的地方">
+      {word_only && (
+        <li>这种文书将只能下载 Word 文件打印，Word 文件保持原样。网页显示不准：{word_only.join("；")}。</li>
+      )}
+      {notes?.map((note) => (
+        <li key={note}>{note}</li>
+      ))}
+    </ul>
   );
 }

@@ -21,7 +21,7 @@ export function BallotPapers({ number, ballot }: { number: string; ballot: numbe
   return paper ? (
     <div className="row">
       <span>{paper.title}</span>
-      <DocumentButtons kind={paper.kind} cases={[number]} id={paper.id} />
+      <DocumentButtons kind={paper.kind} cases={[number]} id={paper.id} wordOnly={paper.word_only} />
     </div>
   ) : null;
 }

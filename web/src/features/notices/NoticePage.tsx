@@ -5,6 +5,7 @@ import { AddressWarning } from "../../components/AddressWarning";
 import { DocumentView } from "../../components/documents/DocumentView";
 import { Loaded } from "../../components/Loaded";
 import { withBase } from "../../lib/base";
+import { isWordOnly } from "../../lib/printing";
 import { useNotice, useNoticePage } from "./api";
 import { NoticeLinks } from "./NoticeLinks";
 import { NoticePoster } from "./NoticePoster";
@@ -15,6 +16,9 @@ import "../../components/notice.css";
 export function Component() {
   const { id = "" } = useParams();
   const query = useNotice(id);
+  const poster = query.data !== undefined && isFilled("noticeFigures", { notice: query.data });
+  const page = useNoticePage(id, query.data !== undefined && !poster);
+  const wordOnly = isWordOnly(page.data);
   return (
     <div className="page">
       <div className="page-head">
@@ -26,7 +30,7 @@ export function Component() {
             <Button href={withBase(`/api/v1/notices/${encodeURIComponent(id)}/docx`)} download>
               下载 Word 文件
             </Button>
-            <Button onClick={() => window.print()}>打印公告</Button>
+            {!wordOnly && <Button onClick={() => window.print()}>打印公告</Button>}
           </>
         )}
       </div>
@@ -40,18 +44,16 @@ export function Component() {
                 <NoticeLinks notice={notice} />
               </p>
             </div>
-            {isFilled("noticeFigures", { notice }) ? <NoticePoster notice={notice} /> : <Sheet id={id} />}
+            {poster ? (
+              <NoticePoster notice={notice} />
+            ) : (
+              <Loaded query={page} rows={8}>
+                {(html) => <DocumentView html={html} />}
+              </Loaded>
+            )}
           </>
         )}
       </Loaded>
     </div>
-  );
-}
-
-function Sheet({ id }: { id: string }) {
-  return (
-    <Loaded query={useNoticePage(id)} rows={8}>
-      {(html) => <DocumentView html={html} />}
-    </Loaded>
   );
 }

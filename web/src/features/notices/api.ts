@@ -25,8 +25,9 @@ export function useNotice(id: string) {
 }
 
 /** A notice as its template prints it. */
-export function useNoticePage(id: string) {
+export function useNoticePage(id: string, enabled: boolean) {
   return useQuery({
+    enabled,
     queryKey: [...keys.notice(id), "page"],
     queryFn: () => data(api.GET("/api/v1/notices/{id}/html", { params: { path: { id } }, parseAs: "text" })),
   });

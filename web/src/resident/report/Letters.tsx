@@ -3,6 +3,7 @@ import { api, data } from "../../api/client";
 import type { components } from "../../api/schema";
 import { moment } from "../../lib/dates";
 import { saveBlob } from "../../lib/files";
+import { isWordOnly } from "../../lib/printing";
 import { Problem } from "../Screen";
 import { whyNotRead } from "./api";
 import "./letters.css";
@@ -83,9 +84,11 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
         </p>
       </article>
       <div className="r-row">
-        <button type="button" className="r-button" onClick={() => window.print()}>
-          打印
-        </button>
+        {!isWordOnly(letter.html) && (
+          <button type="button" className="r-button" onClick={() => window.print()}>
+            打印
+          </button>
+        )}
         <button type="button" className="r-button" onClick={save}>
           存为 Word 文件
         </button>

@@ -1,0 +1,78 @@
+package document
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Head holds the placeholders that every kind has.
+type Head struct {
+	Number string    `doc:"办件编号" help:"办件的编号"`
+	Day    time.Time `doc:"成文日期" help:"文书所记的事办成的那一天，不是打印的那一天"`
+	Issuer string    `doc:"发文机关" help:"出具文书的单位"`
+	Serial string    `doc:"发文字号,word" help:"如“望潮街道〔2026〕3号”，每份文书一个号，重印不变。用本单位的代字，写成 {{发文字号：望办函}}"`
+	Signer string    `doc:"签发人" help:"办成这件事的工作人员；没有的是空的"`
+}
+
+// Signed is implemented by the data of a document that names the body which issues it.
+type Signed interface {
+	IssuerName() string
+}
+
+// SetIssuer sets h.Issuer and h.Signer for a document with data, from the events of its case up to h.Day. The signer is the last
+// member of staff who filed or answered, by preference one of the issuing body. That body is the signer's unit, unless data names it.
+func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) {
+	if signed, ok := data.(Signed); ok {
+		h.Issuer = strings.Join(strings.Fields(signed.IssuerName()), "、")
+	}
+	for _, e := range slices.Backward(events) {
+		if e.At.After(h.Day) || !isActOfStaff(e) {
+			continue
+		}
+		unit := units[e.Actor.Unit].NameAt(h.Day)
+		h.Issuer = cmp.Or(h.Issuer, unit)
+		if strings.HasPrefix(h.Issuer, unit) {
+			h.Signer = e.Actor.Name
+			return
+		}
+		h.Signer = cmp.Or(h.Signer, e.Actor.Name)
+	}
+}
+
+func isActOfStaff(e procedure.Event) bool {
+	outsiders := []procedure.Role{procedure.Resident, procedure.Supplier, procedure.Service, procedure.PurchaseAgent}
+	acted := e.Type == procedure.CaseStarted || e.Type == procedure.TaskAnswered
+	return acted && !e.Actor.IsSystem() && e.Actor.Unit != "" && !slices.Contains(outsiders, e.Actor.Role)
+}
+
+// Identity identifies a document among those of all cases.
+type Identity struct {
+	Case, Kind, ID string
+}
+
+// Series is a sequence of document numbers (发文字号). Mark is the short name of the issuing body (发文机关代字).
+type Series struct {
+	District, Mark string
+	Year           int
+}
+
+// Format returns the n-th number of the series as GB/T 9704-2012, 7.2.5 writes it. For 0 it leaves a gap, as on a draft.
+func (s Series) Format(n int64) string {
+	if n == 0 {
+		return fmt.Sprintf("%s〔%d〕　号", s.Mark, s.Year)
+	}
+	return fmt.Sprintf("%s〔%d〕%d号", s.Mark, s.Year, n)
+}
+
+// DefaultMark returns the mark of a template that names none: the first issuer's name without its ending, such as 望潮街道. An
+// abbreviation might be the one under which the office numbers its other papers.
+func DefaultMark(issuer string) string {
+	first, _, _ := strings.Cut(issuer, "、")
+	return strings.TrimSuffix(strings.TrimSuffix(first, "办事处"), "居民委员会")
+}

@@ -1,0 +1,54 @@
+package document_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+type signedBy string
+
+func (s signedBy) IssuerName() string { return string(s) }
+
+func TestTheSignerIsTheLastOfTheIssuersStaffWhoActed(t *testing.T) {
+	t.Parallel()
+	day := time.Date(2026, 11, 22, 0, 0, 0, 0, time.UTC)
+	units := record.Tree{"s": {Name: "望潮街道"}, "c": {Name: "潮声社区"}}
+	answer := func(a procedure.Actor, at time.Time) procedure.Event {
+		return procedure.Event{Type: procedure.TaskAnswered, Actor: a, At: at}
+	}
+	events := []procedure.Event{
+		answer(procedure.Actor{User: "a", Name: "街道甲", Unit: "s"}, day),
+		answer(procedure.Actor{User: "b", Name: "社区乙", Unit: "c"}, day),
+		{Type: procedure.TaskRead, Actor: procedure.Actor{User: "c", Name: "只看过", Unit: "c"}, At: day},
+		answer(procedure.ResidentOf("c"), day),
+		answer(procedure.Actor{User: "d", Name: "后来的", Unit: "s"}, day.Add(time.Second)),
+	}
+	for data, want := range map[any][2]string{
+		signedBy("望潮街道办事处"): {"望潮街道办事处", "街道甲"},
+		signedBy("联席会议"):    {"联席会议", "社区乙"},
+		nil:                 {"潮声社区", "社区乙"},
+	} {
+		head := document.Head{Day: day}
+		head.SetIssuer(data, events, units)
+		require.Equal(t, want, [2]string{head.Issuer, head.Signer})
+	}
+}
+
+func TestATemplateMayNameTheMarkOfItsNumbers(t *testing.T) {
+	t.Parallel()
+	for source, want := range map[string]string{"{{发文字号}}": "望潮街道", "{{发文字号： 望办函}}": "望办函", "{{签发人}}": ""} {
+		template, err := kindOf(source).Open(nil)
+		require.NoError(t, err)
+		mark, numbered := template.SerialMark("望潮街道办事处、区民政局")
+		require.Equal(t, want != "", numbered, source)
+		require.True(t, !numbered || mark == want, mark)
+	}
+	_, err := kindOf("{{社区：字}}").Open(nil)
+	require.ErrorContains(t, err, "不认识的占位符")
+}

@@ -121,4 +121,6 @@ type AuditLog interface {
 // Proposals stores the changes that need a second person's approval.
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
+	// Proposals returns a page of the proposals of an area that are in a state.
+	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
 }

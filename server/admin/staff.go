@@ -3,6 +3,7 @@ package admin
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -149,6 +151,26 @@ func firstPasswordText() string {
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]
 }
 
+// addProposedPosts adds to known's users the appointments that await a second person, so that an import does not propose them again.
+func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error {
+	const most = 5000 // more than a table has rows
+	pending, err := s.Proposals.Proposals(ctx, known.Area, ops.Pending, "", most)
+	if err != nil {
+		return err
+	}
+	for _, p := range pending {
+		var w record.Watched
+		if p.Incident != "" || json.Unmarshal(p.Order, &w) != nil || w.Post == nil {
+			continue
+		}
+		if u, exists := known.Users[w.Post.User]; exists {
+			u.Posts = slices.Concat(u.Posts, []record.Post{*w.Post}, w.Duties)
+			known.Users[u.ID] = u
+		}
+	}
+	return nil
+}
+
 // readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the workplace accounts
 // that the administrator cannot set alone.
 func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
@@ -167,6 +189,9 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	}
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
+		return v, change, err
+	}
+	if err := s.addProposedPosts(ctx, known); err != nil {
 		return v, change, err
 	}
 	r, err := staff.Read(form.File.Filename, content, answers, known)

@@ -179,6 +179,7 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	require.Equal(t, []string{"示例-林杏任区财政局的督查"}, seen.Waiting)
 	servertest.Expect(t, 200, administrator.Brings("/staff", file, "fingerprint", seen.Fingerprint))
 	require.Zero(t, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
+	require.Zero(t, servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file)).Added, "it is not proposed twice")
 	w.Confirms("auditor")
 	require.Equal(t, 1, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
 

@@ -78,7 +78,7 @@ function Rehearsal({
     },
   });
   if (report.bad.length > 0) {
-    return <p>这些行改好以前，整张表都不导入。改好后重新选择文件。</p>;
+    return <p>这些行改好以前，整张表都不导入。请在上面的表里改，或者去掉这些行。</p>;
   }
   const none = sum(report) === "";
   return (

@@ -53,7 +53,21 @@ func (s *Server) buildHandler() http.Handler {
 			s.gin.ServeHTTP(w, r)
 		}
 	})
-	return s.Site.Mount(s.withObservation(csrf.Handler(mux)))
+	return s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(mux))))
+}
+
+// withMethodOverride is middleware that turns a POST to the API into the PUT or DELETE that its header rest.MethodOverride names. It
+// runs before all else, so routing, permissions, idempotency, logs and metrics see only that method. A write never becomes a read,
+// which the check of origins would let pass, and a read never becomes a write.
+func withMethodOverride(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		method := strings.ToUpper(r.Header.Get(rest.MethodOverride))
+		if r.Method == http.MethodPost && (method == http.MethodPut || method == http.MethodDelete) && strings.HasPrefix(r.URL.Path, "/api/") {
+			r = r.Clone(r.Context())
+			r.Method = method
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
 // findPageHandler returns the handler of the server-rendered page for a request, or nil. A page whose Claims accepts the request is preferred.

@@ -63,3 +63,6 @@ func (r Route) MayBePending() Route { r.Pending = true; return r }
 
 // NeedsKey reports whether a request must have an Idempotency-Key.
 func (r Route) NeedsKey() bool { return r.Method != http.MethodGet && !r.KeyExempt }
+
+// MethodOverride is the header with which a POST stands for a PUT or a DELETE, for firewalls that pass only GET and POST.
+const MethodOverride = "X-HTTP-Method-Override"

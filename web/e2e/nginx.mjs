@@ -46,7 +46,10 @@ function listens(port) {
   );
 }
 
-/** Starts nginx in front of `upstream`, and returns a function that stops it. With `strips` it removes the base path from requests. */
+/**
+ * Starts nginx in front of `upstream`, and returns a function that stops it. Like a government firewall, it passes only GET and POST.
+ * With `strips` it removes the base path from requests.
+ */
 export async function startNginx({ port, portals, upstream, strips }) {
   const program = execFileSync(inProject("tools/scripts/need-nginx"), { encoding: "utf8" }).trim();
   const dir = mkdtempSync(`${tmpdir()}/gongzhi-nginx-`);
@@ -55,6 +58,7 @@ export async function startNginx({ port, portals, upstream, strips }) {
   execFileSync("openssl", request.split(" "), { cwd: dir, stdio: "ignore" });
   const example = readFileSync(inProject("deploy/proxy/nginx-base-path.conf"), "utf8")
     .replace("listen 443", `listen 127.0.0.1:${port}`)
+    .replace(/^\s*server \{/m, (opening) => `${opening} if ($request_method !~ ^(GET|POST)$) { return 403; }`)
     .replaceAll("/etc/ssl/gongzhi", dir)
     .replace("http://127.0.0.1:8080", upstream + (strips ? "/" : ""));
   const frame = `<iframe src="https://localhost:${port}${base}/desk" width="1200" height="700"></iframe>`;

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/installation/config"
+	"gongzhi/internal/platform/outbound"
 	"gongzhi/server/rest"
 )
 
@@ -17,7 +18,11 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Content-Security-Policy", "frame-ancestors https://portal.example.cn")
 		switch r.URL.Path {
-		case "/good/healthz":
+		case "/good/healthz", "/strict/healthz":
+		case "/good/api/v1/session/post", "/denies/api/v1/session/post":
+			if r.Method == http.MethodPost && r.Header.Get(rest.MethodOverride) == http.MethodPut {
+				w.WriteHeader(http.StatusUnauthorized)
+			}
 		case "/denies/healthz":
 			w.Header().Set("X-Frame-Options", "SAMEORIGIN")
 		default:
@@ -30,6 +35,7 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 		level              Level
 	}{
 		{"/good", "", "打得开", OK},
+		{"/strict", "", rest.MethodOverride, Warning},
 		{"/other", "", "没有把 /other/healthz 转给本系统", Warning},
 		{"/denies", "https://portal.example.cn", "不允许门户嵌入", Warning},
 		{"/good", "https://new.example.cn", "不允许门户嵌入", Warning},
@@ -37,10 +43,11 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 	} {
 		site, err := rest.ReadSite(gateway.URL+c.base, c.frames)
 		require.NoError(t, err)
-		f := tryGateway(t.Context(), site, false)
+		f := tryGateway(t.Context(), site, outbound.Proxy{}, false)
 		require.Contains(t, f.Text, c.says)
 		require.Equal(t, c.level, f.Level)
 	}
-	require.Contains(t, tryGateway(t.Context(), rest.Site{Origin: "https://" + gateway.Listener.Addr().String()}, false).Advice, "GONGZHI_TRUSTED_PROXIES")
-	require.Empty(t, (&examination{Diagnosis: Diagnosis{Config: config.Config{PublicURL: gateway.URL}}}).gatewayChecks(), "neither a base path nor frames")
+	require.Contains(t, tryGateway(t.Context(), rest.Site{Origin: "https://" + gateway.Listener.Addr().String()}, outbound.Proxy{}, false).Advice, "GONGZHI_TRUSTED_PROXIES")
+	require.Len(t, (&examination{Diagnosis: Diagnosis{Config: config.Config{PublicURL: gateway.URL}}}).gatewayChecks(), 1)
+	require.Empty(t, new(examination).gatewayChecks(), "without a public URL")
 }

@@ -22,7 +22,12 @@ const middleware: Middleware = {
     if (isUnattended()) {
       request.headers.set(unattendedHeader, "yes");
     }
-    return request;
+    if (request.method !== "PUT" && request.method !== "DELETE") {
+      return request;
+    }
+    // Many government firewalls pass only GET and POST.
+    request.headers.set("X-HTTP-Method-Override", request.method);
+    return new Request(request, { method: "POST" });
   },
   async onResponse({ response, schemaPath }) {
     if (response.ok) {

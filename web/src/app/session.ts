@@ -2,6 +2,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { App } from "antd";
 import { createContext, useContext, useEffect, useState } from "react";
 import { api, data, once } from "../api/client";
+import { ApiError } from "../api/errors";
 import { keys } from "../api/keys";
 import type { Me } from "../api/types";
 import { withBase } from "../lib/base";
@@ -26,16 +27,31 @@ export function useMe(): Me {
   return me;
 }
 
+/** Returns a function that signs out, or tells the user that the session lives on. */
 export function useSignOut() {
   const client = useQueryClient();
-  return async () => {
-    const { url } = await data(api.DELETE("/api/v1/sso/session", {}));
+  const { modal } = App.useApp();
+  const leave = (url?: string) => {
     notifyOtherTabs();
     client.clear();
     if (url && isFramed()) {
       window.open(url, "_blank", "noopener"); // identity providers refuse to be shown in frames
     }
     window.location.assign(url && !isFramed() ? url : withBase("/login"));
+  };
+  return async () => {
+    try {
+      leave((await data(api.DELETE("/api/v1/sso/session", {}))).url);
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 401) {
+        leave();
+        return;
+      }
+      modal.error({
+        title: "没有退出，您仍在登录状态",
+        content: "请再试一次。仍然不行的，请清除浏览器的 Cookie 以后再离开这台电脑，并告诉运维人员。",
+      });
+    }
   };
 }
 

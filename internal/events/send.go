@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 
 	"gongzhi/internal/notify/channel"
@@ -21,6 +23,8 @@ const (
 	Timeout = 15 * time.Second
 	// Overlap is how long the former secret of a subscription signs too.
 	Overlap = 24 * time.Hour
+	// overloadPause is how long a subscription waits after its receiver has reported overload without a Retry-After.
+	overloadPause = time.Minute
 	// maxDrained is how much of a response is read, so that its connection can be used again. Nothing of it is kept.
 	maxDrained = 16 << 10
 )
@@ -96,6 +100,11 @@ func checkStatus(status int) error {
 	return fmt.Errorf("对方回答 %d", status)
 }
 
+// jitter returns up to a tenth of wait, which differs from push to push, so that those which failed together are not retried together.
+func (a attempt) jitter(wait time.Duration) time.Duration {
+	return wait / 10_000 * time.Duration(crc32.ChecksumIEEE([]byte(a.push.ID))%1000)
+}
+
 // outcome converts an attempt's result to the push's new state and retry time, and to any pause or stop of its subscription.
 func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	o := record.PushOutcome{State: record.PushDelivered, Attempt: record.PushAttempt{At: result.At, Status: a.status}}
@@ -105,6 +114,11 @@ func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	o.Attempt.Error, o.Gone = result.Err.Error(), a.status == http.StatusGone
 	if pause := webhook.RetryAfter(a.retryAfter, result.At); pause > 0 {
 		o.NotBefore = result.At.Add(pause)
+	} else if slices.Contains([]int{http.StatusTooManyRequests, http.StatusBadGateway, http.StatusGatewayTimeout}, a.status) {
+		o.NotBefore = result.At.Add(overloadPause)
+	}
+	if !result.Next.IsZero() {
+		result.Next = result.Next.Add(-a.jitter(result.Next.Sub(result.At)))
 	}
 	switch {
 	case a.withheld:

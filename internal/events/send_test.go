@@ -24,3 +24,15 @@ func FuzzJudge(f *testing.F) {
 		require.False(t, o.State == record.PushPending && o.Due.Before(noon))
 	})
 }
+
+func TestRetriesAreSpreadAndAnOverloadedReceiverGetsAPause(t *testing.T) {
+	t.Parallel()
+	fail := func(id string, status int) record.PushOutcome {
+		a := attempt{push: record.Push{ID: id, Failures: 1}, status: status}
+		return a.outcome(retries.Judge(a.retryHistory(), checkStatus(status), noon))
+	}
+	one, other := fail("one", 500), fail("other", 429)
+	require.NotEqual(t, one.Due, other.Due)
+	require.WithinRange(t, one.Due, noon.Add(270*time.Second), noon.Add(5*time.Minute))
+	require.Equal(t, []time.Time{{}, noon.Add(time.Minute)}, []time.Time{one.NotBefore, other.NotBefore})
+}

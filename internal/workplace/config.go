@@ -26,7 +26,7 @@ type Config struct {
 }
 
 // standardQuota is the monthly quota of 钉钉's standard edition.
-const standardQuota = 10_000
+const standardQuota = 5000
 
 // On reports whether a workplace app (企业微信 or 钉钉) is configured. It does not validate the settings.
 func (c Config) On() bool { return c.Vendor != "" }

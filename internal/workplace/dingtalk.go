@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -24,8 +25,8 @@ const (
 	dingTalkPerSecond = 15   // of 20
 	dingTalkMessage   = 2048 // bytes of JSON
 	dingTalkTitle     = 100  // characters
-	dingTalkText      = 500
-	dingTalkRoot      = 1 // department
+	dingTalkLines     = 3    // of a message's text are shown
+	dingTalkRoot      = 1    // department
 	dingTalkPage      = 100
 	// maxPages ends the reading of a list whose cursor does not advance.
 	maxPages = 100
@@ -33,14 +34,16 @@ const (
 
 var (
 	monthUsedUp   = meaning{Exhausted, "本月的接口调用量已经用完", "钉钉开发者后台的用量：增购，或者等到下个月"}
+	banned        = meaning{Down, "暂时禁止调用接口，过后会自动重试", ""}
 	dingTalkCodes = map[string]meaning{
 		"-1": busy, "90002": busy, "90018": busy, "143103": busy, "143104": busy,
+		"90001": banned, "90003": banned, "90004": banned, "90005": banned, "90006": banned,
 		"40014": tokenEnded, "42001": tokenEnded, "InvalidAuthentication": tokenEnded,
-		"33012": noMember, "40003": noMember, "60121": noMember, "50002": noMember,
+		"33012": noMember, "40003": noMember, "60121": noMember, "50002": noMember, "40079": noMember,
+		"40056": wrongAgent, "70003": wrongAgent, "70004": wrongAgent,
 		"40078": codeUsed, "40029": codeUsed,
 		"90020":          monthUsedUp,
 		"invalid.client": {Setup, "不认应用的 Client ID 或者密钥", " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID"},
-		"40056":          {Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"},
 		"50004":          {Setup, "没有让应用读这个部门", "通讯录权限的范围，应是全部员工"},
 		"60011":          noPermission, "60020": untrustedIP,
 	}
@@ -144,16 +147,28 @@ func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 	return got.Result.Account, err
 }
 
+// desktopLink returns an address that opens link in the workbench of the desktop client. A plain one would open in an outside
+// browser, where nobody is signed in automatically.
+func (d *dingTalk) desktopLink(link string) string {
+	return "dingtalk://dingtalkclient/action/openapp?corpid=" + url.QueryEscape(d.config.CorpID) +
+		"&container_type=work_platform&app_id=0_" + d.config.AgentID + "&redirect_type=jump&redirect_url=" + url.QueryEscape(link)
+}
+
 // Send sends a card as an OA message (plain text, cut to fit), counts the call against the quota, and returns a receipt for Outcome.
 func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, ",") { // a list of people
 		return "", d.errNoMember()
 	}
+	lines := strings.FieldsFunc(stripControls(c.Text), func(r rune) bool { return r == '\n' })
+	if more := len(lines) - dingTalkLines; more > 0 {
+		lines, c.Footer = lines[:dingTalkLines], fmt.Sprintf("另有 %d 行，请点开查看 · %s", more, c.Footer)
+	}
 	message := func(text string) object {
-		return object{"msgtype": "oa", "oa": object{"message_url": c.Link, "pc_message_url": c.Link, "head": object{"bgcolor": "FFBBBBBB", "text": "共治"},
+		return object{"msgtype": "oa", "oa": object{"message_url": c.Link, "pc_message_url": d.desktopLink(c.Link),
+			"head": object{"bgcolor": "FFBBBBBB", "text": "共治"},
 			"body": object{"title": truncate(singleLine(c.Title), dingTalkTitle, utf16Length), "content": text, "author": c.Footer}}}
 	}
-	text := truncate(truncate(stripControls(c.Text), dingTalkText, utf16Length), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
+	text := truncate(strings.Join(lines, "\n"), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
 	var got struct {
 		Task json.Number `json:"task_id"`
 	}

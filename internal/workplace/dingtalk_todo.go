@@ -34,7 +34,8 @@ func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 // CreateTodo creates a to-do and returns its id at 钉钉. If one with t.Source exists, it returns that one's id, or "" if it is not open.
 func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	body := object{"sourceId": t.Source, "subject": truncate(singleLine(t.Subject), dingTalkSubject, utf16Length), "executorIds": []string{t.Owner},
-		"detailUrl": object{"appUrl": t.Link, "pcUrl": t.Link}, "isOnlyShowExecutor": true}
+		"detailUrl": object{"appUrl": t.Link, "pcUrl": d.desktopLink(t.Link)}, "isOnlyShowExecutor": true,
+		"notifyConfigs": object{"sendAssistantChat": "false"}} // the card has announced the task already
 	if !t.Due.IsZero() {
 		body["dueTime"] = t.Due.UnixMilli()
 	}

@@ -65,5 +65,6 @@ var (
 	noMember     = meaning{NoMember, "里没有这个账号，或者它已停用、不在应用的可见范围", ""}
 	codeUsed     = meaning{BadCode, "的登录凭证已经用过或者过时", ""}
 	untrustedIP  = meaning{Setup, "不接受本机的出口 IP", "应用的可信 IP 名单"}
+	wrongAgent   = meaning{Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"}
 	noPermission = meaning{Setup, "没有给应用这项权限", "应用的权限和可见范围"}
 )

@@ -53,7 +53,8 @@ const (
 func formatYearMonth(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
 // recordPartStatus updates the operator's faults after a call for p that ended with err. Down and Setup errors store a fault of p, except
-// for Todos; a rate limit changes nothing; all else clears it. Exhausted stores the quota's fault, and a successful charged call clears it.
+// for Todos; a rate limit or an unknown code changes nothing; all else clears it. Exhausted stores the quota's fault, and a successful
+// charged call clears it.
 func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return
@@ -64,7 +65,7 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	case err == nil && p != SignIn: // sign-in is not charged
 		faults = append(faults, Fault{Part: Calls})
 	case err == nil:
-	case class == Busy:
+	case class == Busy || class == Refused:
 		return
 	case class == Exhausted:
 		year, month, _ := now.In(calendar.Zone).Date()

@@ -21,6 +21,8 @@ const (
 	maxAnswer   = 8 << 20
 	// tokenMargin is how long before its end a token is replaced.
 	tokenMargin = 5 * time.Minute
+	// refusedPause is how long no token is asked for after a refusal: 企业微信 bans the IP address for an hour after repeated wrong secrets.
+	refusedPause = 10 * time.Minute
 	// busyRetries is how often a call is repeated after a rate limit, which other processes and other apps use up too.
 	busyRetries = 2
 )
@@ -36,6 +38,9 @@ type transport struct {
 	lock  chan struct{} // guards the token; unlike a mutex, waiting for it ends with the context
 	token string
 	until time.Time
+
+	refusal *Error // of the last request for a token; it is repeated until retryAt
+	retryAt time.Time
 }
 
 type tokenResponse struct {
@@ -50,7 +55,8 @@ func newTransport(v Vendor, perSecond int, proxy outbound.Proxy, now func() time
 	return &transport{vendor: v, client: client, pace: pace, now: now, lock: make(chan struct{}, 1)}
 }
 
-// accessToken returns the cached token, or a new one if that has expired or is the rejected one.
+// accessToken returns the cached token, or a new one if that has expired or is the rejected one. After the vendor has refused
+// a token, it returns that refusal for refusedPause without asking.
 func (t *transport) accessToken(ctx context.Context, rejected string) (string, error) {
 	select {
 	case t.lock <- struct{}{}:
@@ -61,9 +67,13 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 	if t.token != rejected && t.now().Before(t.until) {
 		return t.token, nil
 	}
+	if t.now().Before(t.retryAt) {
+		return "", t.refusal
+	}
 	token, seconds, err := t.issue(ctx)
 	if e, ok := err.(*Error); ok && e.Class != Down && e.Class != Busy {
 		e.Class = Setup // whatever the code, no message or person is to blame
+		t.refusal, t.retryAt = e, t.now().Add(refusedPause)
 	}
 	if err != nil {
 		return "", err

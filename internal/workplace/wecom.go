@@ -27,15 +27,18 @@ const (
 	weComRepeats = 4 * 3600
 )
 
+var appDisabled = meaning{Setup, "已停用这个应用，或者禁止它调用接口", "管理后台里应用的状态"}
+
 var weComCodes = map[string]meaning{
-	"-1": busy, "45009": busy, "45033": busy,
+	"-1": busy, "45009": busy, "45033": busy, "45036": busy,
 	"40014": tokenEnded, "42001": tokenEnded,
 	"40003": noMember, "46004": noMember, "60111": noMember, "60021": noMember, "81013": noMember,
 	"40029": codeUsed, "42003": codeUsed,
 	"40001": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
 	"40091": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
 	"40013": {Setup, "不认企业 ID", " GONGZHI_WORKPLACE_CORP_ID"},
-	"40056": {Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"},
+	"40056": wrongAgent, "301002": wrongAgent,
+	"50003": appDisabled, "60031": appDisabled, "48006": appDisabled,
 	"50001": {Setup, "不认本系统的域名", "应用的可信域名，端口也要一致"},
 	"48002": noPermission, "60011": noPermission, "60020": untrustedIP,
 }
@@ -46,6 +49,9 @@ func newWeCom(c Config, proxy outbound.Proxy, now func() time.Time) *weCom {
 		var got tokenResponse
 		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}
 		err := w.callWithErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
+		if e, ok := err.(*Error); ok && e.code == "45009" { // here it is no passing rate limit
+			e.Class, e.Advice = Setup, " GONGZHI_WORKPLACE_SECRET：多次用错密钥，本机的 IP 会被封一个小时"
+		}
 		return got.Token, got.Seconds, err
 	}
 	return w
@@ -61,6 +67,19 @@ func (w *weCom) call(ctx context.Context, method, path string, query url.Values,
 		query.Set("access_token", token)
 		return w.callWithErrcode(ctx, request{method: method, url: w.config.API + path + "?" + query.Encode(), body: body}, weComCodes, answer)
 	})
+}
+
+// CheckAgent returns an error if the AgentId belongs to another app, or the app is disabled. It implements AgentChecker.
+func (w *weCom) CheckAgent(ctx context.Context) error {
+	var got struct{ Close int }
+	err := w.get(ctx, "/cgi-bin/agent/get", url.Values{"agentid": {w.config.AgentID}}, &got)
+	if e, ok := err.(*Error); ok && (weComCodes[e.code] == wrongAgent || weComCodes[e.code] == appDisabled) {
+		return err
+	}
+	if got.Close == 1 {
+		return &Error{Class: Setup, Reason: WeCom.Title() + appDisabled.reason, Advice: appDisabled.advice}
+	}
+	return nil // any other failure proves nothing: a private deployment may lack this call
 }
 
 func (*weCom) Vendor() Vendor { return WeCom }

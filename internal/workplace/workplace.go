@@ -45,6 +45,11 @@ type App interface {
 	Read(ctx context.Context, d Department) ([]Member, []Department, error)
 }
 
+// AgentChecker is an App that can check its AgentId without sending a message.
+type AgentChecker interface {
+	CheckAgent(ctx context.Context) error
+}
+
 // Entry is a URL that redirects back with a code (企业微信), or the arguments with which the page asks the app for one (钉钉).
 type Entry struct {
 	URL, CorpID, ClientID string

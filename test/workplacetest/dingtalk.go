@@ -19,6 +19,8 @@ func (s *Server) admit(st *State, token string, charged bool) (old int, modern s
 		return 40014, "InvalidAuthentication"
 	case st.Untrusted:
 		return 60020, "Forbidden.AccessDenied.IpNotInWhiteList"
+	case st.Code != 0:
+		return st.Code, ""
 	case st.PerSecond > 0 && len(st.recent) > st.PerSecond:
 		st.Throttled++
 		return 90018, "Forbidden.AccessDenied.QpsLimitForApi"
@@ -76,6 +78,7 @@ type inDepartment struct {
 func (s *Server) dingTalkRoutes() {
 	handle(s, "POST /v1.0/oauth2/{corp}/token", false, func(st *State, r *http.Request, in map[string]string) (int, object) {
 		if r.PathValue("corp") != CorpID || in["client_id"] != ClientID || in["client_secret"] != Secret || in["grant_type"] != "client_credentials" {
+			st.BadSecrets++
 			return refusal("invalid.client", "invalid client "+in["client_secret"])
 		}
 		return http.StatusOK, object{"access_token": st.issueToken(s.now()), "expires_in": 7200}
@@ -146,8 +149,9 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 	var msg struct {
 		MsgType string
 		OA      struct {
-			Link string `json:"message_url"`
-			Body struct{ Title, Content, Author string }
+			Link        string `json:"message_url"`
+			DesktopLink string `json:"pc_message_url"`
+			Body        struct{ Title, Content, Author string }
 		}
 	}
 	switch {
@@ -160,6 +164,7 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 	}
 	body, day := msg.OA.Body, s.now().Add(-24*time.Hour)
 	m := Message{To: in.To, Title: body.Title, Text: body.Content + "\n" + body.Author, Link: msg.OA.Link, At: s.now()}
+	m.DesktopLink = msg.OA.DesktopLink
 	switch m.content = m.Title + m.Text; {
 	case !st.reachable(in.To):
 		m.Dropped = "invalid"
@@ -190,6 +195,7 @@ type todoFields struct {
 	SourceID, Subject, NextToken string
 	ExecutorIDs                  []string
 	DetailURL                    struct{ AppURL, PCURL string }
+	NotifyConfigs                struct{ SendAssistantChat string }
 	DueTime                      int64
 	Done, IsDone                 bool
 }
@@ -205,6 +211,7 @@ func createTodo(st *State, _ *http.Request, owner string, in todoFields) (int, o
 		return refusal(code, "task exist")
 	}
 	t := Todo{ID: "task" + strconv.Itoa(len(st.Todos)+1), Source: in.SourceID, To: owner, Subject: in.Subject, Link: in.DetailURL.AppURL, Due: in.DueTime}
+	t.DesktopLink, t.Announced = in.DetailURL.PCURL, in.NotifyConfigs.SendAssistantChat != "false"
 	st.Todos = append(st.Todos, t)
 	return http.StatusOK, object{"id": t.ID, "sourceId": t.Source}
 }

@@ -43,6 +43,7 @@ type Member struct {
 // Message is a card that the vendor has accepted.
 type Message struct {
 	To, Title, Text, Link string // Text is HTML in 企业微信
+	DesktopLink           string // 钉钉
 	At                    time.Time
 	Dropped               string // why it was not delivered although the call succeeded: the vendor's code or a word
 	content               string
@@ -51,6 +52,8 @@ type Message struct {
 // Todo is an entry in a person's list in 钉钉.
 type Todo struct {
 	ID, Source, To, Subject, Link string
+	DesktopLink                   string
+	Announced                     bool  // the to-do assistant has sent a message of its own
 	Due                           int64 // Unix milliseconds
 	Done                          bool
 }
@@ -59,6 +62,7 @@ type Todo struct {
 type Faults struct {
 	Untrusted bool // the caller's IP address is not on the list
 	Exhausted bool // 钉钉: the month's calls are used up
+	Code      int  // every call of the APIs with an errcode is refused with this one
 	Down      bool // 503
 	Hang      bool // no answer
 	Lose      bool // a message or to-do is created, and the connection is closed without an answer
@@ -71,11 +75,12 @@ type State struct {
 	Messages []Message
 	Todos    []Todo
 	Faults
-	Calls     int // charged to 钉钉's monthly quota
-	Quota     int
-	PerSecond int // 钉钉's rate limit; 0: none
-	Issued    int // access tokens
-	Throttled int // calls refused by the rate limit
+	Calls      int // charged to 钉钉's monthly quota
+	Quota      int
+	PerSecond  int // 钉钉's rate limit; 0: none
+	Issued     int // access tokens
+	BadSecrets int // requests for a token with a wrong secret
+	Throttled  int // calls refused by the rate limit
 
 	tokens      map[string]time.Time // their ends
 	codes       map[string]grant
@@ -100,7 +105,7 @@ type Server struct {
 // New returns a vendor with a directory.
 func New(vendor string, now func() time.Time, members ...Member) *Server {
 	s := &Server{vendor: vendor, now: now, routes: http.NewServeMux(),
-		state: State{Members: members, Quota: 10_000, tokens: map[string]time.Time{}, codes: map[string]grant{}, departments: []string{""}}}
+		state: State{Members: members, Quota: 5000, tokens: map[string]time.Time{}, codes: map[string]grant{}, departments: []string{""}}}
 	if vendor == DingTalk {
 		s.dingTalkRoutes()
 	} else {

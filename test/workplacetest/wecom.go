@@ -28,6 +28,8 @@ func weComCall[Body any](s *Server, pattern string, answer func(*State, *http.Re
 			return errcode(r, 42001)
 		case st.Untrusted:
 			return errcode(r, 60020)
+		case st.Code != 0:
+			return errcode(r, st.Code)
 		}
 		return answer(st, r, body)
 	})
@@ -41,6 +43,7 @@ func (s *Server) weComRoutes() {
 		case r.FormValue("corpid") != CorpID:
 			return errcode(r, 40013)
 		case r.FormValue("corpsecret") != Secret:
+			st.BadSecrets++
 			return errcode(r, 40001)
 		}
 		return success(object{"access_token": st.issueToken(s.now()), "expires_in": 7200})
@@ -86,6 +89,12 @@ func (s *Server) weComRoutes() {
 		}
 		return success(object{"userlist": list})
 	})
+	weComCall(s, "GET /cgi-bin/agent/get", func(_ *State, r *http.Request, _ none) (int, object) {
+		if r.FormValue("agentid") != strconv.Itoa(AgentID) {
+			return errcode(r, 301002)
+		}
+		return success(object{"agentid": AgentID, "close": 0})
+	})
 	weComCall(s, "POST /cgi-bin/message/send", s.weComSend)
 }
 
@@ -113,7 +122,7 @@ func (s *Server) weComSend(st *State, r *http.Request, in weComMessage) (int, ob
 	card, now := in.TextCard, s.now()
 	switch {
 	case in.AgentID != AgentID:
-		return errcode(r, 40056)
+		return errcode(r, 301002)
 	case in.MsgType != "textcard" || card.Title == "" || card.Description == "" || card.URL == "" || len(card.URL) > 2048 || in.Interval > 4*3600:
 		return errcode(r, 40058)
 	case utf8.RuneCountInString(card.Title) > 128 || utf8.RuneCountInString(card.Description) > 512: // the vendor cuts silently

@@ -215,13 +215,17 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	if e.SMSTo == "" {
 		return Findingf(OK, "连得上。密钥、签名和模板对不对，要加上 --sms-to 手机号 试发才知道")
 	}
+	trial := "doctor-" + rand.Text()
 	for _, kind := range []notify.Kind{notify.Trial, notify.Received, notify.Progress} {
-		p := notify.Parcel{ID: "doctor-" + rand.Text(), Kind: kind, Case: "CS-BS-2026-000", Result: "已办结", Choice: notify.Choice{Phone: e.SMSTo}}
+		p := notify.Parcel{ID: trial, Kind: kind, Case: "CS-BS-2026-000", Result: "已办结", Choice: notify.Choice{Phone: e.SMSTo}}
 		if err := s.Send(ctx, []notify.Parcel{p})[0]; err != nil {
 			return Findingf(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
 		}
 	}
-	return Findingf(OK, "对方收下了三条测试短信，每种一条，请在手机上看一看")
+	if code := s.AwaitFailure(ctx, e.SMSTo, trial, 3); code != "" {
+		return Finding{Level: Failed, Text: "对方收下了测试短信，运营商没有送出（" + code + "）", Advice: "签名的实名制报备是否已经完成；别的原因请按代码向服务商查询"}
+	}
+	return Findingf(OK, "对方收下了三条测试短信，每种一条。收下不等于送到，请在手机上看一看")
 }
 
 // workplaceChecks returns the check of the app in 企业微信 or 钉钉. checkSettings reports wrong settings.
@@ -248,6 +252,11 @@ func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Fin
 	roots, err := app.Roots(ctx)
 	if err != nil {
 		return failed("", err)
+	}
+	if agent, ok := app.(workplace.AgentChecker); ok {
+		if err := agent.CheckAgent(ctx); err != nil {
+			return failed("", err)
+		}
 	}
 	if len(roots) == 0 {
 		return Finding{Level: Warning, Text: "密钥是对的，但应用看不到任何部门", Advice: "应用的可见范围"}

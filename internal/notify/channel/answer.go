@@ -11,10 +11,11 @@ import (
 	"gongzhi/internal/platform/retry"
 )
 
-// Reasons for refusals that no retry helps: the robot's owner must change its settings.
+// Reasons for refusals that no retry helps.
 const (
 	wrongRules   = "关键词、加签或 IP 设置不符"
 	wrongAddress = "地址无效，或机器人已停用、已移出群"
+	wrongContent = "消息里的链接或者内容没有通过对方的检查"
 )
 
 // permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate limits, are transient.
@@ -23,6 +24,7 @@ var permanentRefusals = map[notify.Form]map[int64]string{
 		310000: wrongRules,
 		300001: wrongAddress, 300005: wrongAddress, 400101: wrongAddress, // no such token
 		400013: wrongAddress, 400102: wrongAddress, 400106: wrongAddress, // the group is dissolved; the robot is off, or gone
+		430101: wrongContent, 430102: wrongContent, 430103: wrongContent, 430104: wrongContent,
 	},
 	notify.WeCom: {93000: wrongAddress, 93004: wrongAddress, 93008: wrongAddress},
 	notify.Feishu: {

@@ -226,3 +226,26 @@ func TestAPinnedCertificateAloneIsTrusted(t *testing.T) {
 	_, err := NewCloudSMS(c, Allowed{}, time.Now)
 	require.ErrorContains(t, err, "GONGZHI_SMS_CERT_SHA256")
 }
+
+func TestACarriersRefusalIsFound(t *testing.T) {
+	t.Parallel()
+	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		assert.Equal(t, []string{"QuerySendDetails", "13800000000"}, []string{r.Header.Get("x-acs-action"), r.FormValue("PhoneNumber")})
+		_, _ = io.WriteString(w, `{"Code":"OK","SmsSendDetailDTOs":{"SmsSendDetailDTO":[
+			{"OutId":"lost","SendStatus":2,"ErrCode":"PORT_NOT_REGISTERED"},{"OutId":"arrived","SendStatus":3,"ErrCode":"DELIVERED"}]}}`)
+	}))
+	defer provider.Close()
+	allowed, err := ParseAllowed(loopback)
+	require.NoError(t, err)
+	s, err := NewCloudSMS((&smsServer{Server: provider}).config("aliyun"), allowed, time.Now)
+	require.NoError(t, err)
+	require.Equal(t, "PORT_NOT_REGISTERED", s.AwaitFailure(t.Context(), "138 0000 0000", "lost", 1))
+	require.Empty(t, s.AwaitFailure(t.Context(), "138 0000 0000", "arrived", 1))
+}
+
+func TestARobotsRefusalOfTheContentIsFinal(t *testing.T) {
+	t.Parallel()
+	for code := 430101; code <= 430104; code++ {
+		require.ErrorAs(t, checkRobotResponse(notify.DingTalk, fmt.Appendf(nil, `{"errcode":%d}`, code)), new(*retry.PermanentError))
+	}
+}

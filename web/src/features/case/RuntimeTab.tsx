@@ -147,7 +147,9 @@ function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
   const resend = useResend(number);
   const { message } = App.useApp();
   const operates = useMe().may.operate;
-  const [word, tone] = deliveryStates[of.state];
+  // A carrier may still drop a text message that the provider has accepted.
+  const handedOver = of.channel === "sms" && of.state === "sent";
+  const [word, tone] = handedOver ? ["已提交", "grey"] : deliveryStates[of.state];
   const again = async () => {
     try {
       await resend.mutateAsync(of.id);
@@ -165,7 +167,7 @@ function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
       <span className="muted">
         {moment(of.at)}
         {of.held && `，等到 ${moment(of.held)} 再发`}
-        {of.sent_at && `，送达 ${moment(of.sent_at)}`}
+        {of.sent_at && `，${handedOver ? "提交" : "送达"} ${moment(of.sent_at)}`}
         {of.read_at && `，已读 ${moment(of.read_at)}`}
         {of.attempts > 1 && `，共试 ${of.attempts} 次`}
         {of.reason && `；${of.reason}`}

@@ -16,7 +16,7 @@ import (
 // Caller makes one attempt to deliver a call to another system. A *record.CallFailure says why the call has not arrived; any
 // other error is internal.
 type Caller interface {
-	Call(ctx context.Context, c procedure.SystemCall) error
+	Call(ctx context.Context, c procedure.SystemCall, at time.Time) error
 }
 
 // Calls holds the dependency of the activity that calls other systems.
@@ -34,9 +34,10 @@ const (
 
 // CallSystem makes one attempt to deliver a call to another system, which recognises repetitions by the call's id. It returns "" and
 // nil if the call has arrived, and otherwise an error, so that Temporal retries. Unless c.Persistent is set, it gives up after a
-// permanent failure or after quickAttempts attempts: it then returns the reason as failure, and no error.
-func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall) (failure string, err error) {
-	err = a.Caller.Call(ctx, c)
+// permanent failure or after quickAttempts attempts: it then returns the reason as failure, and no error. at is when the case
+// reached the call; it is zero in an activity that an earlier release has scheduled.
+func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall, at time.Time) (failure string, err error) {
+	err = a.Caller.Call(ctx, c, at)
 	f, failed := errors.AsType[*record.CallFailure](err)
 	if !failed {
 		return "", err

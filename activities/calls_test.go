@@ -21,7 +21,7 @@ type flakyReceiver struct {
 	fails, attempts int
 }
 
-func (r *flakyReceiver) Call(context.Context, procedure.SystemCall) error {
+func (r *flakyReceiver) Call(context.Context, procedure.SystemCall, time.Time) error {
 	r.attempts++
 	if r.attempts > r.fails {
 		return nil

@@ -32,9 +32,10 @@ func (c flowCase) callSystem(line flow.Line) {
 	c.rounds[line.Name]++
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
 	request.Case, request.Kind, request.District, request.Round = c.filing.Case, c.filing.Kind, c.filing.District, c.rounds[line.Name]
+	reached := c.now(c.ctx)
 	for !c.isOver() && !c.isLaneCancelled() {
 		request.Persistent = false
-		first := c.startSystemCall(request)
+		first := c.startSystemCall(request, reached)
 		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
 			func() bool { return first.ended || c.isLaneCancelled() })
 		first.stop()
@@ -43,7 +44,7 @@ func (c flowCase) callSystem(line flow.Line) {
 		}
 		request.Persistent = true
 		c.lane.chain = []string{stage.Name}
-		later := c.startSystemCall(request)
+		later := c.startSystemCall(request, reached)
 		r := c.runRound(stage, About(first.failure), Until(func() bool { return later.ended || c.isLaneCancelled() }), func(a *askOptions) { a.round = &later.round })
 		later.stop()
 		if later.isDelivered() || r == nil || r.answer == flow.SkipCall {
@@ -54,7 +55,7 @@ func (c flowCase) callSystem(line flow.Line) {
 
 // startSystemCall starts a call to another system in the background, and records its result unless it is stopped. The call waits
 // while the case is suspended and, with request.Persistent, until the round that follows up the earlier failure has opened.
-func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
+func (c flowCase) startSystemCall(request procedure.SystemCall, reached time.Time) *systemCall {
 	ctx, stop := workflow.WithCancel(c.ctx)
 	s := &systemCall{stop: stop}
 	workflow.Go(ctx, func(ctx workflow.Context) {
@@ -63,7 +64,7 @@ func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
 			if workflow.Await(ctx, func() bool { return c.suspended == nil && (!request.Persistent || s.round != nil) }) != nil {
 				return
 			}
-			suspended, err = c.attemptSystemCall(ctx, request, &s.failure)
+			suspended, err = c.attemptSystemCall(ctx, request, reached, &s.failure)
 			if ctx.Err() != nil || c.isOver() {
 				return
 			}
@@ -88,7 +89,8 @@ func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
 
 // attemptSystemCall records pending events, calls the other system, and stores in failure why that failed, or "". suspended is
 // true if the call was skipped or cancelled, because the case was suspended or ended or ctx was cancelled.
-func (c flowCase) attemptSystemCall(ctx workflow.Context, request procedure.SystemCall, failure *string) (suspended bool, err error) {
+func (c flowCase) attemptSystemCall(ctx workflow.Context, request procedure.SystemCall, reached time.Time,
+	failure *string) (suspended bool, err error) {
 	c.recordEvents(ctx) // the activity reads the form from the record, and the receiver may read the case
 	if ctx.Err() != nil || c.isOver() || c.suspended != nil {
 		return true, nil
@@ -100,6 +102,6 @@ func (c flowCase) attemptSystemCall(ctx workflow.Context, request procedure.Syst
 			cancel()
 		}
 	})
-	err = writeActivity(ctx, callTimeout, request.Title, callActivities.CallSystem, failure, request)
+	err = writeActivity(ctx, callTimeout, request.Title, callActivities.CallSystem, failure, request, reached)
 	return ctx.Err() != nil, err
 }

@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -12,7 +13,7 @@ import (
 func (*harness) Connections(context.Context, string) ([]record.Connection, error) { return nil, nil }
 
 // Call refuses the first attempt at 物业平台, and accepts all others.
-func (*harness) Call(_ context.Context, c procedure.SystemCall) error {
+func (*harness) Call(_ context.Context, c procedure.SystemCall, _ time.Time) error {
 	if c.Connection == "物业平台" && !c.Persistent {
 		return &record.CallFailure{Reason: "对方回答 404，这个地址不接收"}
 	}

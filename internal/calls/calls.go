@@ -36,8 +36,8 @@ func New(r Reader, allowed channel.Allowed, now func() time.Time) *Caller {
 
 // Message is the body of a request.
 type Message struct {
-	Type      string    `json:"type"` // case.call, or connection.test
-	Timestamp time.Time `json:"timestamp"`
+	Type      string    `json:"type"`      // case.call, or connection.test
+	Timestamp time.Time `json:"timestamp"` // of the event, the same in every attempt; the header has that of the attempt
 	Data      Data      `json:"data"`
 }
 
@@ -63,7 +63,7 @@ type Field struct {
 
 // Call posts a webhook message about a case, with the form fields that call lists, to the district's external system. It returns a
 // *record.CallFailure if the connection is missing or disabled, or the request fails. It implements activities.Caller.
-func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
+func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Time) error {
 	all, err := c.reader.Connections(ctx, call.District)
 	if err != nil {
 		return err
@@ -83,8 +83,8 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
 	if err != nil {
 		return err
 	}
-	return c.post(ctx, to, messageID(call, uid), "case.call",
-		Data{Connection: call.Connection, Case: call.Case, Kind: call.Kind, Step: call.Line, Title: call.Title, Fields: fields, Replies: call.Replies})
+	data := Data{Connection: call.Connection, Case: call.Case, Kind: call.Kind, Step: call.Line, Title: call.Title, Fields: fields, Replies: call.Replies}
+	return c.post(ctx, to, messageID(call, uid), Message{Type: "case.call", Timestamp: at, Data: data})
 }
 
 // messageID returns the id by which a receiver recognises a repeated call. It ends in a digest of the case's random id, so that another
@@ -99,7 +99,7 @@ func messageID(call procedure.SystemCall, caseUID string) string {
 
 // Try sends a test message with the id test_<id> to the external system of connection k, even if k is disabled.
 func (c *Caller) Try(ctx context.Context, k record.Connection, id string) error {
-	return c.post(ctx, k, "test_"+id, "connection.test", Data{Connection: k.Name})
+	return c.post(ctx, k, "test_"+id, Message{Type: "connection.test", Data: Data{Connection: k.Name}})
 }
 
 // loadFields reads from the case's form the fields that a call lists, each with its stored value and its display text.

@@ -2,6 +2,7 @@ package calls
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -41,8 +42,9 @@ func newPoster(allowed channel.Allowed, now func() time.Time, limit time.Duratio
 // Check returns why an address may not be called, or nil.
 func (p poster) Check(address string) error { return p.allowed.Check(address) }
 
-// post sends data to k as a signed message of type kind. Its CallFailure quotes neither address nor response, which may be secret.
-func (p poster) post(ctx context.Context, k record.Connection, id, kind string, data Data) error {
+// post signs m and sends it to k, with the present time if it has none. Its CallFailure quotes neither address nor response, which
+// may be secret.
+func (p poster) post(ctx context.Context, k record.Connection, id string, m Message) error {
 	switch {
 	case k.Lost:
 		return &record.CallFailure{Reason: "它的地址和密钥已不能解密，请系统管理员重新填写"}
@@ -52,7 +54,8 @@ func (p poster) post(ctx context.Context, k record.Connection, id, kind string, 
 	if err := p.Check(k.URL); err != nil {
 		return &record.CallFailure{Reason: "接收地址不能使用（" + err.Error() + "）"}
 	}
-	r, err := p.newRequest(ctx, k.Endpoint, id, Message{Type: kind, Timestamp: p.now().UTC().Truncate(time.Second), Data: data})
+	m.Timestamp = cmp.Or(m.Timestamp.UTC(), p.now().UTC()).Truncate(time.Second)
+	r, err := p.newRequest(ctx, k.Endpoint, id, m)
 	if err != nil {
 		return err
 	}
@@ -69,7 +72,7 @@ func (p poster) newRequest(ctx context.Context, to record.Endpoint, id string, m
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", id, err)
 	}
-	r, err := webhook.NewRequest(ctx, to.URL, id, string(body), m.Timestamp, to.Secret)
+	r, err := webhook.NewRequest(ctx, to.URL, id, string(body), p.now(), to.Secret)
 	if err != nil {
 		return nil, &record.CallFailure{Reason: "接收地址或者签名密钥无效"}
 	}

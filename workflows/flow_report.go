@@ -41,15 +41,17 @@ func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Value
 	}
 }
 
-// recomputeClocks gives each running clock the period of the revised form, counted from its start.
+// recomputeClocks gives each running clock the period and the latest day of the revised form, counted from its start.
 func (c flowCase) recomputeClocks(before, after flow.Values) {
 	c.moveClockStarts(before, after)
 	for _, def := range c.flow.Clocks {
 		k, period := c.runningClock(def.Name), after.Period(def.Within).Length()
-		if k == nil || period == before.Period(def.Within).Length() {
+		until := after.Get(def.Until)
+		if k == nil || period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is {
 			continue
 		}
 		c.redateClock(k, "更正", k.countedFrom(k.started, calendar.Within(period)))
+		c.limitClock(k, until)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -106,7 +107,29 @@ func (c flowCase) startClock(k flow.Clock, values flow.Values) {
 	if from := values.Get(k.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	c.watchClock(c.startClockFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false), k)
+	started := c.startClockFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false)
+	if until := values.Get(k.Until); until.Is != "" {
+		c.once("limit "+k.Name, func() { c.limitClock(started, until) })
+	}
+	c.watchClock(started, k)
+}
+
+// limitClock makes the clock k end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
+// that had passed when the clock started, as it has when a case is handled again.
+func (c flowCase) limitClock(k *clock, until flow.Value) {
+	if k == nil || until.Is == "" {
+		return
+	}
+	day, anchor := c.parseDate(until), k.started
+	if day.Before(calendar.DateOf(anchor)) || !day.Before(k.deadline.Day) {
+		return
+	}
+	if day == calendar.DateOf(anchor) { // a period has at least one day, and begins after the day of its anchor
+		anchor = day.Start().Add(-time.Second)
+	}
+	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
+	rule.Roll = calendar.None
+	c.redateClock(k, "最迟的日期", k.countedFrom(anchor, rule))
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns

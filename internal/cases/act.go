@@ -209,6 +209,9 @@ func encodeDisputedFields(m Loaded, o Action, fields []string) (json.RawMessage,
 // ActOnCase checks an action on the whole case, stores it and sends it to the workflow. Before a termination it calls prove to
 // re-authenticate the user.
 func (s *Service) ActOnCase(ctx context.Context, call idempotency.Call, number string, action CaseAction, prove func(context.Context) error) (*ActionResult, error) {
+	if action.Action == procedure.ActUrge {
+		return s.urgeCase(ctx, call, number, action)
+	}
 	a, err := s.PrepareOnCase(ctx, number, action)
 	if err == nil && a.Command.Action == procedure.ActTerminate {
 		err = prove(ctx)
@@ -260,6 +263,9 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	}
 	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
 		return a, err
+	}
+	if b.Action == procedure.ActCopy && !a.action.Needs.Target {
+		c.Target = m.currentHolder()
 	}
 	if no := m.snapshot.CheckArguments(c); no != nil {
 		return a, no

@@ -85,6 +85,9 @@ func (m Loaded) terminateAction() Action {
 }
 
 func (m Loaded) sendCopyAction() Action {
+	if m.who.Service != nil {
+		return m.addRemarkAction()
+	}
 	return m.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入经过。")
 }
 

@@ -43,20 +43,50 @@ func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure
 	return nil
 }
 
-// checkSystemAction lets a service account only answer its own tasks and withdraw its own cases, within its scopes. People always pass.
+// starterActions are what a service account may do in a case that it has started.
+var starterActions = []procedure.Action{procedure.ActWithdraw, procedure.ActUrge, procedure.ActCopy}
+
+// currentHolder returns who gets what a service account adds to its case: the holder of the oldest open task of a person or, if the
+// case waits for something else, of the latest one. It returns nil if no person has had a task.
+func (m Loaded) currentHolder() (latest *procedure.Holder) {
+	for _, t := range m.Tasks {
+		if t.Holder.Role == procedure.Service {
+			continue
+		}
+		latest = &t.Holder
+		if t.Unfinished() {
+			break
+		}
+	}
+	return latest
+}
+
+// addRemarkAction returns the copy (抄送) as a service account sends it: with a text, and to whoever handles the case.
+func (m Loaded) addRemarkAction() Action {
+	o := m.caseAction(procedure.ActCopy, Needs{Opinion: true}, "下一步：正在办理的人收到提醒，补充的内容记入经过。")
+	o.Label = "补充"
+	if m.currentHolder() == nil {
+		return o.withRefusal(procedure.Conflictf("copy.nobody", "还没有人办理这件事，请稍后再补充。"))
+	}
+	return o
+}
+
+// checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases, within its scopes.
+// People always pass.
 func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	a := m.who.Service
 	if a == nil {
 		return nil
 	}
 	asked := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task && t.Holder.User == a.User() })
+	started := m.Case.Initiator == a.User() && a.Has(record.ScopeStart)
 	switch {
 	case c.Action == procedure.ActAnswer && asked && !a.Has(record.ScopeAnswer):
 		return access.MissingScope(*a, record.ScopeAnswer)
-	case c.Action == procedure.ActAnswer && asked, c.Action == procedure.ActWithdraw && m.Case.Initiator == a.User() && a.Has(record.ScopeStart):
+	case c.Action == procedure.ActAnswer && asked, started && slices.Contains(starterActions, c.Action):
 		return nil
 	}
-	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，撤销它自己发起的办件。")
+	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，催办、补充和撤销它自己发起的办件。")
 }
 
 // startReferenced files and starts a case for which a service account sends its own reference number. The number replaces the idempotency

@@ -187,7 +187,7 @@ func (r *rehearsal) plannedAnswerTime(t *task) time.Time {
 	}
 	day, _ := r.Calendar.AddWorkdays(calendar.DateOf(t.from), 1)
 	at := day.Start().Add(10 * time.Hour)
-	if t.Due != nil && !at.Before(*t.Due) {
+	if t.Due != nil && !at.Before(t.Due.Truncate(time.Minute)) { // the task may have opened an instant after an answer at 10:00
 		return t.from.Add((t.Due.Sub(t.from) / 2).Truncate(time.Minute))
 	}
 	return at

@@ -9,7 +9,7 @@ import (
 
 // The scopes of a service account. With any of them it reads the cases that it has started or has held a task in.
 const (
-	ScopeStart  = "cases:start"  // start the procedures in Kinds, and withdraw what it has started
+	ScopeStart  = "cases:start"  // start the procedures in Kinds, and urge, add to and withdraw what it has started
 	ScopeRead   = "cases:read"   // read the cases of its unit and of those below it
 	ScopeAnswer = "tasks:answer" // answer the tasks that name it
 )

@@ -190,6 +190,7 @@ func (c *checker) checkStructure() {
 	}
 	c.checkForm()
 	c.checkUrgentAndReopen()
+	c.checkTriage()
 	c.checkSchedule()
 	c.at = Flaw{Message: "超期报给谁"}
 	c.checkSuperior(d.Above)
@@ -216,6 +217,10 @@ func (c *checker) checkClock(k Clock) {
 		c.addFlaw("clock.from", "起算的日期须是不保密的日期栏目，不能在同时办理或者按期办理的环节里填")
 	case slices.ContainsFunc(k.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
 		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
+	}
+	until := c.d.Field(k.Until)
+	if k.Until != "" && (k.From != "" || !c.isDateField(k.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
+		c.addFlaw("clock.until", "最迟的日期须是发起时选填、不保密的日期栏目；从一个日期起算的时限不能再有它")
 	}
 	c.checkLength(k.Lapses, "失效的说明", 200)
 	if k.Late != nil {

@@ -45,7 +45,7 @@ func TestWhatResidentsFileStaysWithTheCase(t *testing.T) {
 	d := Template("report")
 	d.Form = append(d.Form, Field{Name: "thing", Title: "事项名称", Type: procedure.FieldText})
 	e := Entry{Register: "需求清单", Fields: []string{"thing"}}
-	d.Order = append([]Line{{Name: "row", Enter: &e}}, d.Order...)
+	d.insert("complaint", Line{Name: "row", Enter: &e})
 	require.Empty(t, Check(d).Flaws)
 	require.Equal(t, procedure.ReadersCase, d.Row(e).WithDefaults().Readers)
 	e.Readers = procedure.ReadersDistrict

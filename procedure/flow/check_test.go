@@ -44,7 +44,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"order.unreachable grid", func(d *Definition) { d.Stage("grid").Answers[1].When = []Test{{Of: "topic", Is: []string{"投诉"}}} }},
 		{"order.dead_end review", func(d *Definition) { d.Stage("review").Answers[0].Then = "review" }},
 		{"order.open_end last", func(d *Definition) { d.Order = append(d.Order, ask("last")); callback(d).Then = "last" }},
-		{"order.spin complaint", func(d *Definition) { d.Line("complaint").Go = "begin" }},
+		{"order.spin sort", func(d *Definition) { d.Line("complaint").Go = "begin" }},
 		{"answer.none sign", func(d *Definition) {
 			d.Stage("sign").Answers[0].When = []Test{{Of: "topic", Is: []string{"投诉"}}}
 			d.Stage("sign").Answers[1].When = []Test{{Of: "topic", Is: []string{"日常"}}}

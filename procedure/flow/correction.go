@@ -128,7 +128,7 @@ func (c *tracer) describeLapse() string {
 		if k.Lapses == "" || c.Closing != nil {
 			continue
 		}
-		if differIn(was, is, k.From) || was.Period(k.Within).Length() != is.Period(k.Within).Length() {
+		if differIn(was, is, k.From) || differIn(was, is, k.Until) || was.Period(k.Within).Length() != is.Period(k.Within).Length() {
 			return "「" + k.Title + "」要重新计算；算下来已经超期的，办件随即失效"
 		}
 	}

@@ -108,7 +108,7 @@ func (d *Definition) listStatements() []statement {
 	for _, k := range d.Clocks {
 		late := cmp.Or(k.Late, &Copy{})
 		all.add("clock "+k.Name, "时限「"+k.Title+"」", k.Title, d.describePeriods(k.Within), describeBasis(k.Basis),
-			textIf(k.From != "", "从"+d.fieldDisplayName(k.From)+"起算"),
+			textIf(k.From != "", "从"+d.fieldDisplayName(k.From)+"起算"), textIf(k.Until != "", "最迟到"+d.fieldDisplayName(k.Until)),
 			textIf(k.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why), textIf(k.Lapses != "", "超期失效："+k.Lapses))
 	}
 	for _, l := range d.Lines() {

@@ -321,6 +321,9 @@ func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	if (f.Optional || f.Type == procedure.FieldYes) && e.isRelevant(f.Name) {
 		all = append(all, Value{Name: f.Name})
 	}
+	if f.Name == e.d.Triage { // the paths that are shown begin with a complete filing, where they can
+		slices.Reverse(all)
+	}
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(v Value) bool {
 		outcome := fmt.Sprint(v.Is == "")

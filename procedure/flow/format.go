@@ -30,6 +30,8 @@ type Definition struct {
 	// stage is notified at once.
 	Urgent []Test     `json:"urgent,omitempty"`
 	Reopen *Reopening `json:"reopen,omitempty"`
+	// Triage names a checkbox that the server ticks if another system leaves a field empty which the first stage revises (分派).
+	Triage string `json:"triage,omitempty"`
 	// Schedule has cases filed without anybody asking (按期发起).
 	Schedule *Schedule `json:"schedule,omitempty"`
 	// Concerned is the field that names the communities concerned; empty: the unit that files.
@@ -132,6 +134,7 @@ type Clock struct {
 	Title  string          `json:"title"`
 	Within []Period        `json:"within"`
 	From   string          `json:"from,omitempty" doc:"a date field from whose day it counts, once that is filled in; absent: from its start"`
+	Until  string          `json:"until,omitempty" doc:"a filed date on which it ends, if that comes before the end of its period"`
 	Basis  procedure.Basis `json:"basis"`
 	Late   *Copy           `json:"late,omitempty" doc:"who is told when it runs out (督办)"`
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`

@@ -82,6 +82,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
 	r.values = Values{{Name: FiledOn, Is: calendar.DateOf(cmp.Or(who.Filed, now)).String()}}
+	r.markForTriage(form)
 	for _, f := range d.Form {
 		if f.Computed != nil {
 			if err := r.computeField(ctx, f, form); err != nil {
@@ -103,7 +104,9 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 		switch {
 		case !asked && v.Is != "" && (judged || d.isLater(f.At, who.Stage)): // an earlier stage's value may outlive a correction
 			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
-		case !asked:
+		case !asked, v.Is == "" && r.leavesToTriage(f):
+		case v.Is != "" && who.Case == "" && who.Actor.Role == procedure.Resident && f.Name != d.Triage && d.IsOfHotline(f.Name):
+			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
 		case v.Is != "":
 			if err := r.addValue(ctx, f, v, judged); err != nil {
 				return nil, err
@@ -218,6 +221,7 @@ func (r *formReader) checkText(f Field, text string) {
 }
 
 // isPhoneNumber reports whether a text is a plausible telephone number: half- or full-width digits with the usual separators.
+// Some digits may be masked with asterisks, as hotlines do.
 func isPhoneNumber(text string) bool {
 	digits := strings.Map(func(c rune) rune {
 		if unicode.In(c, unicode.White_Space, unicode.Dash) || strings.ContainsRune("()+转", c) {
@@ -228,7 +232,7 @@ func isPhoneNumber(text string) bool {
 	if strings.HasPrefix(digits, "1") && len(digits) != 11 {
 		return false
 	}
-	return len(digits) >= 7 && strings.Trim(digits, "0123456789") == ""
+	return len(digits) >= 7 && strings.Trim(digits, "0123456789*") == "" && strings.Trim(digits, "*") != ""
 }
 
 func (r *formReader) checkNumber(f Field, text string) {
@@ -427,7 +431,7 @@ func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) 
 // Facts returns what the workflow needs of a form: the case's title, communities and urgency, and the values that lines read. host
 // is the unit that files the case.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
-	title := []rune(d.titlePrefix(form) + strings.Join(strings.Fields(form.Fill(d.Title)), " "))
+	title := []rune(d.titlePrefix(form) + strings.Join(strings.Fields(d.withUnsortedTexts(form).Fill(d.Title)), " "))
 	if len(title) > maxTitle {
 		title = append(title[:maxTitle-1], '…')
 	}

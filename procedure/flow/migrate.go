@@ -151,6 +151,9 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 			if old.From != next.From {
 				m.addNote("「%s」新版改了起算的日期，本件已经起算，期限不变", next.Title)
 			}
+			if old.Until != next.Until {
+				m.addNote("「%s」新版改了最迟的日期，本件已经起算，期限不变", next.Title)
+			}
 			if old.Lapses == "" && next.Lapses != "" && !m.at.isOverdue(running) {
 				m.addNote("「%s」到期没有办完，本件失效", next.Title)
 			}

@@ -14,7 +14,7 @@ const accused procedure.PartyKind = "accused"
 // Parties returns the parties to a case: the community that a discreet case may complain of, or none.
 func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
 	class := i.Definition.Classify(form)
-	if !class.Discreet {
+	if !class.Discreet || class.Community == "" {
 		return nil, nil
 	}
 	return []procedure.Party{{Kind: accused, Unit: class.Community, Why: "在本件投诉涉及的社区任职"}}, nil
@@ -36,7 +36,7 @@ func (i intake) Concerned(raw []byte) []string {
 	if json.Unmarshal(raw, &form) != nil {
 		return nil
 	}
-	if json.Unmarshal(form[i.Definition.Concerned], &one) == nil {
+	if json.Unmarshal(form[i.Definition.Concerned], &one) == nil && one != "" {
 		return []string{one}
 	}
 	_ = json.Unmarshal(form[i.Definition.Concerned], &several) // no such field: none

@@ -30,20 +30,24 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p := d.Procedure()
 	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public
 	p.Computed = d.computedFields()
+	if d.Triage != "" {
+		p.Computed = append(p.Computed, d.Triage)
+	}
 	p.Graph = d.Flowchart()
-	p.Schema = objectSchema(d.Name, d.formMembers())
+	p.Schema = objectSchema(d.Name, d.formMembers(), d.TriagedFields()...)
 	p.UI = mustMarshal(d.layoutHints())
 	return &Published{&d, text, p}, nil
 }
 
-// objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table.
-func objectSchema(title string, fields []Field) json.RawMessage {
+// objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table. It does not require
+// the fields in triaged.
+func objectSchema(title string, fields []Field, triaged ...string) json.RawMessage {
 	var properties [][]byte
 	required := []string{}
 	for _, f := range fields {
 		property := mustMarshal(map[string]any{f.Name: f.schema()})
 		properties = append(properties, property[1:len(property)-1])
-		if f.isMandatory() && f.isAlwaysAsked() {
+		if f.isMandatory() && f.isAlwaysAsked() && !slices.Contains(triaged, f.Name) {
 			required = append(required, f.Name)
 		}
 	}
@@ -138,7 +142,10 @@ func (d *Definition) layoutHints() map[string]any {
 		if len(f.When) > 0 {
 			when[f.Name] = d.askingConditions(f)
 		}
-		if f.isMandatory() && !f.isAlwaysAsked() {
+		if f.Name == d.Triage { // the server ticks it, so it is shown only once it is ticked
+			when[f.Name] = map[string]any{f.Name: true}
+		}
+		if f.isMandatory() && (!f.isAlwaysAsked() || slices.Contains(d.TriagedFields(), f.Name)) {
 			needed = append(needed, f.Name)
 		}
 		if f.isAlwaysAsked() && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes {

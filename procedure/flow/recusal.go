@@ -15,11 +15,13 @@ import (
 //
 // Screens recuses only an applicant who filed in another post. It is set on a deciding stage, including such a first check, that
 // can agree or that comes before every stage of a post which cannot file.
+//
+// The triage has neither: it approves nothing, and its holder is usually the one who is responsible for the hotline's account.
 func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		line := d.Line(s.Name)
-		if !p.CanBeOpenedFor(s.Seat.Role) || line == nil || !isHumanStage(line) {
+		if !p.CanBeOpenedFor(s.Seat.Role) || line == nil || !isHumanStage(line) || line == d.triageLine() {
 			continue
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }

@@ -89,7 +89,7 @@ func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMe
 	}
 	form := map[string]any{}
 	for _, f := range d.Form {
-		if f.At == "" && was[f.Name] != nil {
+		if f.At == "" && was[f.Name] != nil && !d.IsOfHotline(f.Name) {
 			form[f.Name] = was[f.Name]
 		}
 	}
@@ -138,6 +138,7 @@ func (d *Definition) addReportingStatements(all *statements) {
 		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldDisplayName(r.Mark) + "，情况写在" + d.fieldDisplayName(r.Reason)
 	}
 	all.add("11", "居民要求重办", words)
+	all.add("13", "待分派", textIf(d.Triage != "", "对接系统没有写明的栏目由第一个环节补上，勾上"+d.fieldDisplayName(d.Triage)))
 }
 
 func (d *Definition) describeRevisionOrJoin(a Answer) []string {

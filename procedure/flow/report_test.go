@@ -25,12 +25,19 @@ func TestMistakesInReporting(t *testing.T) {
 		{"answer.report local", func(d *Definition) { revise(d).Joins = true }},
 		{"answer.report local", func(d *Definition) { d.Line("grid").When = d.Urgent }},
 		{"answer.report local", func(d *Definition) { d.Stage("local").Answer("join").Then = "done" }},
+		{"triage ", func(d *Definition) { d.Triage = "share" }},
+		{"triage ", func(d *Definition) { d.Triage = "again" }},
+		{"triage ", func(d *Definition) { d.Stage("sort").Who = d.Stage("street").Who }},
+		{"triage ", func(d *Definition) { d.Clocks[0].Late.Who = d.Stage("street").Who }},
+		{"triage ", func(d *Definition) { d.Stage("sort").Answer("refuse").Then = "grid" }},
+		{"triage ", func(d *Definition) { d.Stage("sort").Silence = Onward }},
+		{"clock.until ", func(d *Definition) { d.Clocks[0].Until = "place" }},
 	} {
 		d := Template("report")
 		c.plant(d)
 		require.Contains(t, codes(Check(d).Flaws), c.found, i)
 	}
-	require.Equal(t, []int{2, 1}, []int{Template("report").NeededFormat(), Template("simple").NeededFormat()})
+	require.Equal(t, []int{5, 1}, []int{Template("report").NeededFormat(), Template("simple").NeededFormat()})
 }
 
 func TestTheTitleMarksAnEmergency(t *testing.T) {
@@ -48,4 +55,11 @@ func TestTheLayoutOfAReport(t *testing.T) {
 	require.Equal(t, report.Concerned, report.layoutHints()["movable"])
 	require.Equal(t, []string{"still"}, report.layoutHints()["stressed"], "the dispatcher reads why it was reopened")
 	require.NotContains(t, Template("fund").layoutHints(), "movable")
+}
+
+func TestAMaskedTelephoneNumberIsOne(t *testing.T) {
+	t.Parallel()
+	for text, plausible := range map[string]bool{"139****0731": true, "１３９＊＊＊＊０７３１": true, "0571-88****21": true, "139**0731": false, "********": false} {
+		require.Equal(t, plausible, isPhoneNumber(text), text)
+	}
 }

@@ -56,7 +56,9 @@ func (s *Stage) isCorrectedByResident() bool {
 
 // ResidentFields returns the fields that a resident fills in, and the computed ones that the resident may see.
 func (d *Definition) ResidentFields() []Field {
-	return slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.At != "" || d.SetOnReopening(f.Name) || f.ForStaff() })
+	return slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
+		return f.At != "" || d.SetOnReopening(f.Name) || d.IsOfHotline(f.Name) || f.ForStaff()
+	})
 }
 
 // RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident cannot correct them.

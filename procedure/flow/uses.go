@@ -107,6 +107,9 @@ func (d *Definition) usedNames() (names []string) {
 		if k.From != "" {
 			names = append(names, k.From)
 		}
+		if k.Until != "" {
+			names = append(names, k.Until)
+		}
 	}
 	for _, l := range d.Lines() {
 		names = append(names, d.namesRead(*l)...)

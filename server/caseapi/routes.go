@@ -66,7 +66,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getDeskCounts)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
-		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
+		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer, record.ScopeStart).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
 		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrectedForm)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().

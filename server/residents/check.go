@@ -36,7 +36,7 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 		return nil, err
 	}
 	d := *version.Definition
-	d.Form = d.ResidentFields()
+	d.Form, d.Triage = d.ResidentFields(), ""
 	own := *version
 	own.Definition = &d
 	form, err := s.parseForm(version.Procedure.Kind, in.Body.Form)

@@ -218,6 +218,7 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	servertest.RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
 	answer := servertest.Object{"action": "answer", "answer": "agree"}
 	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
+	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "urge"}), 403, "service.action")
 	system := procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
 	w.Record(servertest.SampleNumber, procedure.TaskMoved, procedure.Moved{Task: w.TaskID, How: procedure.ActTransfer, Holder: system})
 	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "transfer", "target": servertest.Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")

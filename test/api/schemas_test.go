@@ -66,7 +66,7 @@ func TestASchemaRequiresOnlyWhatEveryFilingHas(t *testing.T) {
 	}
 	var ui struct{ Needed []string }
 	require.NoError(t, json.Unmarshal(all["xw-report"].UI, &ui))
-	require.Equal(t, []string{"still"}, ui.Needed, "the console marks it as required where it is asked")
+	require.Equal(t, []string{"topic", "community", "still"}, ui.Needed, "the console marks it as required where it is asked")
 }
 
 func TestTheExamplesOfTheDocsMatchTheirSchemas(t *testing.T) {

@@ -40,6 +40,7 @@ type library struct {
 	versions map[procedure.Kind][]*flow.Definition
 	codes    map[string]string
 	cards    map[string]any // the last identity number in each field
+	hotline  *Client        // nil until it has filed a case
 }
 
 func (w *World) library() *library {
@@ -163,8 +164,12 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 		}
 		return r
 	}
+	if d.Triage != "" && w.tape == nil && w.Chance(35) {
+		w.fileAsHotline(kind, form)
+		return
+	}
 	if d.Public && w.Chance(70) {
-		maps.DeleteFunc(form, func(field string, _ any) bool { return d.SetOnReopening(field) })
+		maps.DeleteFunc(form, func(field string, _ any) bool { return d.SetOnReopening(field) || d.IsOfHotline(field) })
 		file = func(form Object) *Response { return w.fileAsResident(kind, form) }
 	}
 	if w.Upset(20) {
@@ -231,6 +236,7 @@ func (d *definitionCase) judges(stage string) bool {
 func (d *definitionCase) step() {
 	w := d.W
 	d.answerAsSystem()
+	d.followUpAsHotline()
 	d.oppose()
 	d.withdrawChild()
 	d.reviseAndMigrate()

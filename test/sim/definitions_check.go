@@ -97,6 +97,7 @@ func (d *definitionCase) check() {
 	d.checkObjections()
 	d.checkLanes()
 	d.checkSystems()
+	d.checkHotline()
 	d.checkComputed()
 	state := d.Case.Case.State
 	if state != procedure.Completed && state != procedure.Rejected || d.Case.Case.JoinedTo != "" {

@@ -56,7 +56,7 @@ func (f formFiller) fillOnce(form Object, stage string) (lawful bool) {
 	lawful = true
 	for _, field := range f.def.Form {
 		switch {
-		case f.position(field.At) > f.position(stage):
+		case f.position(field.At) > f.position(stage), stage == "" && field.Name == f.def.Triage:
 			delete(form, field.Name)
 		case field.Computed != nil:
 			lawful = f.compute(field, form) && lawful

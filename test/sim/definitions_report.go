@@ -21,6 +21,11 @@ func (d *definitionCase) duplicates(t *Turn) (found []cases.DuplicateCase) {
 // revise changes one of the fields that an answer revises.
 func (d *definitionCase) revise(t *Turn, a *flow.Answer) {
 	t.Doubtful = true // the new value may be the old one, or a unit that is out of use
+	for _, name := range a.Revises {
+		if t.Form[name] == nil { // the hotline has left it out
+			t.Form[name] = d.filler.value(*d.def.Field(name), t.Form)
+		}
+	}
 	field := d.def.Field(Pick(d.W, a.Revises))
 	for was, tries := t.Form[field.Name], 0; t.Form[field.Name] == was && tries < 5; tries++ {
 		t.Form[field.Name] = d.filler.value(*field, t.Form)

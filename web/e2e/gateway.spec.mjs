@@ -87,7 +87,10 @@ for (const [strips, code] of [
       const download = page.waitForEvent("download");
       await page.locator('a[href$="/staff/table"]').click();
       assert.match((await download).suggestedFilename(), /\.xlsx$/);
-      const deleted = await page.evaluate((url) => fetch(url, { method: "DELETE" }).then((r) => r.status), `${home}/api/v1/session`);
+      const deleted = await page.evaluate(
+        (url) => fetch(url, { method: "DELETE" }).then((r) => r.status),
+        `${home}/api/v1/session`,
+      );
       assert.equal(deleted, 403, "the gateway passes only GET and POST");
       await page.route("**/api/v1/sso/session", (route) => route.abort(), { times: 1 });
       await fromMenu(page, "退出登录");

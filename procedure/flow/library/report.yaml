@@ -1,6 +1,6 @@
 # 我要报事: what a resident reports goes up from level to level while his own clock runs on. A complaint passes the levels by and goes to
 # the district's hotline. No national law fixes these periods: they are those of cities' rules, or product defaults.
-format: 2
+format: 5
 name: 我要报事
 summary: 居民反映的事，由网格、社区、街道、区逐级办理，限时答复，最后回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时
@@ -11,6 +11,7 @@ public: true
 discreet: [{of: topic, is: [投诉]}]
 urgent: &urgent [{of: topic, is: [紧急]}]
 reopen: {within: {n: 15, unit: day}, mark: again, reason: still}
+triage: unsorted
 title: "{topic}：{place}"
 concerned: community
 above: {role: hotline, at: district}
@@ -31,21 +32,37 @@ form:
       - {title: 违法建设, group: 复杂}
       - {title: 投诉单位或工作人员, group: 投诉}
       - {title: 其他, group: 一般}
-  - {name: what, title: 怎么回事, type: long, most: 500, help: 办理的人会看到这段话，请不要写自己的姓名和电话}
+  - {name: what, title: 怎么回事, type: long, most: 5000, help: 办理的人会看到这段话，请不要写自己的姓名和电话}
   - {name: community, title: 在哪个社区, type: unit, level: community}
-  - {name: place, title: 具体位置, type: text, most: 60, help: 如：3 号楼 1 单元门口}
-  - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；未经您同意，办理的人看不到}
+  - {name: place, title: 具体位置, type: text, most: 200, help: 如：3 号楼 1 单元门口}
+  - {name: phone, title: 联系电话, type: phone, optional: true, only: [sort, dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；未经您同意，办理的人看不到}
   - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
   - {name: again, title: 办结以后，居民反映没有解决, type: "yes"}
   - {name: still, title: 原办件和现在的情况, type: long, most: 600, when: [{of: again, is: ["yes"]}]}
+  - {name: due, title: 热线要求的办结日期, type: date, optional: true, help: 热线转来的工单才填。早于本区的时限的，按这一天办}
+  - {name: unsorted, title: 热线没有写明类别或社区, type: "yes"}
 clocks:
   - name: total
     title: 全程时限
     within: [{n: 24, unit: hour, when: *urgent}, {n: 5, unit: workday}]
-    basis: {text: 本区设定：自登记起 5 个工作日，紧急的 24 小时，上报不重新起算, tag: D}
+    until: due
+    basis: {text: 本区设定：自登记起 5 个工作日，紧急的 24 小时，热线要求更早的从其要求；上报不重新起算, tag: D}
     late: {who: {role: supervision, at: district}, why: 督办：报事超过全程时限，还没有答复居民}
 order:
   - {name: begin, clock: {do: start, clock: total}}
+  - name: sort
+    when: [{of: unsorted, is: ["yes"]}]
+    ask:
+      title: 分派
+      segment: 办理
+      does: 确定类别和社区
+      who: &hotline {role: hotline, at: district}
+      above: &office {role: government.office, at: district}
+      within: [{n: 2, unit: hour}]
+      basis: {text: 本区设定：2 小时内分派, tag: D}
+      answers:
+        - {answer: sort, label: 确定类别和社区, said: 已确定类别和社区, revises: [topic, community], then: complaint}
+        - &refuse {answer: refuse, label: 不予受理，告知居民, said: 不予受理, opinion: true, danger: true, told: true, then: refused}
   - {name: complaint, when: [{of: topic, is: [投诉]}], go: dispatch}
   - {name: reopened, when: [{of: again, is: ["yes"]}], go: dispatch}
   - name: grid
@@ -113,14 +130,14 @@ order:
       title: 派单
       segment: 办理
       does: 派给承办单位
-      who: &hotline {role: hotline, at: district}
-      above: &office {role: government.office, at: district}
+      who: *hotline
+      above: *office
       within: [{n: 2, unit: hour}]
       basis: {text: 本区设定：2 小时内派单, tag: D}
       answers:
         - &department {answer: assign, label: 派给部门…, said: 已派单, names: {as: handler, role: department.clerk}}
         - &street {answer: assign_street, label: 派给街道…, said: 已派单, names: {as: handler, role: street.office}}
-        - {answer: refuse, label: 不予受理，告知居民, said: 不予受理, opinion: true, danger: true, told: true, then: refused}
+        - *refuse
         - {<<: *revise, then: dispatch}
         - {<<: *join, then: dispatch}
   - name: sign

@@ -82,6 +82,17 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
           onChange={(from) => put({ from: from || undefined })}
         />
       </FormRow>
+      <FormRow
+        lead="最迟到哪天"
+        hint="如热线要求的办结日期。填了，又比上面的期限早，就到那一天为止。居民不填这个栏目。"
+      >
+        <SelectField
+          label="最迟的日期"
+          value={k.until}
+          options={[{ value: "", label: "不另定" }, ...dates]}
+          onChange={(until) => put({ until: until || undefined })}
+        />
+      </FormRow>
       <BasisInput value={k.basis} onChange={(basis) => put({ basis })} />
       <FormRow lead="超期督办">
         <CheckField label="告知" value={Boolean(late)} onChange={(is) => put({ late: is ? supervision : undefined })} />

@@ -1,4 +1,4 @@
-// The settings for what residents report: emergencies, reopening, revised choices and joined cases.
+// The settings for what residents report: emergencies, triage, reopening, revised choices and joined cases.
 
 import { Conditions, subjectsOf } from "./Conditions";
 import { useEditor } from "./context";
@@ -47,6 +47,16 @@ export function ReportingBasics() {
             subjects={subjectsOf(d).filter((o) => filed.some((f) => f.name === o.value))}
             value={d.urgent}
             onChange={(urgent) => put({ urgent })}
+          />
+        </FormRow>
+      )}
+      {(d.public || d.triage) && (
+        <FormRow lead="待分派" hint="第一个环节能更正的栏目，热线可以不写。这时系统勾上所选的栏目，先办那个环节。">
+          <SelectField
+            label="标明待分派的栏目"
+            value={d.triage}
+            options={[{ value: "", label: "热线须写全" }, ...fields("yes")]}
+            onChange={(triage) => put({ triage: triage || undefined })}
           />
         </FormRow>
       )}

@@ -97,7 +97,8 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
   return {
     ...d,
     concerned: ifKept(d.concerned),
-    clocks: d.clocks?.map((k) => ({ ...k, from: ifKept(k.from) })),
+    clocks: d.clocks?.map((k) => ({ ...k, from: ifKept(k.from), until: ifKept(k.until) })),
+    triage: ifKept(d.triage),
     form: d.form.map((f) => ({
       ...f,
       within: ifKept(f.within),

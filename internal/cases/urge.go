@@ -1,0 +1,40 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/procedure"
+)
+
+// urgeCase urges (催办) the first task of a case that can be urged, with the others of its stage. So a caller need not know the tasks.
+func (s *Service) urgeCase(ctx context.Context, call idempotency.Call, number string, b CaseAction) (*ActionResult, error) {
+	m, err := s.Load(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	task, no := m.withSnapshot().findTaskToUrge()
+	if no != nil {
+		return s.refuseOrReplay(ctx, call, Prepared{Case: m.Case}, no)
+	}
+	return s.ActOnTask(ctx, call, task, TaskAction{Action: procedure.ActUrge, All: true, Opinion: b.Opinion, Files: b.Files, Target: b.Target})
+}
+
+// findTaskToUrge returns the id of the first open task that the user may urge now, or why there is none.
+func (m Loaded) findTaskToUrge() (id string, refusal *procedure.Error) {
+	if !m.Case.State.Open() {
+		return "", procedure.CaseOver()
+	}
+	for _, t := range m.Tasks {
+		if !t.Unfinished() {
+			continue
+		}
+		o := m.urgeAction(t)
+		if o.Allowed {
+			return t.ID, nil
+		}
+		refusal = cmp.Or(refusal, o.refusal)
+	}
+	return "", cmp.Or(refusal, procedure.Conflictf("urge.nobody", "这件办件现在没有待办，无人可催。"))
+}

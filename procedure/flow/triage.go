@@ -1,0 +1,100 @@
+package flow
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Orders of a hotline: what it does not know is left to a first stage (分派), and its own deadline limits a clock.
+
+// unsortedText stands in a case's title for a value that is left to the triage.
+const unsortedText = "待分派"
+
+// triageLine returns the line that completes a filing which d.Triage marks: the first one that starts no clock. It is nil without Triage.
+func (d *Definition) triageLine() *Line {
+	if d.Triage == "" {
+		return nil
+	}
+	return findFirst(d.Order, func(l Line) bool { return l.Clock == nil })
+}
+
+// TriagedFields returns the required fields that another system may leave empty, because the triage fills them in.
+func (d *Definition) TriagedFields() []string {
+	if l := d.triageLine(); l != nil {
+		return l.Ask.RevisedFields()
+	}
+	return nil
+}
+
+// IsOfHotline reports whether a field exists only for the orders of a hotline: the mark of the triage, or a day that limits a clock.
+func (d *Definition) IsOfHotline(field string) bool {
+	return field == d.Triage || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until == field })
+}
+
+// leavesToTriage reports whether the filer may leave the field empty.
+func (r *formReader) leavesToTriage(f Field) bool {
+	return r.who.Stage == "" && r.who.Actor.Role == procedure.Service && slices.Contains(r.Definition.TriagedFields(), f.Name)
+}
+
+// markForTriage sets the mark in a filed form to whether a triaged field is empty, whatever was sent. Answers keep the mark as filed.
+func (r *formReader) markForTriage(form map[string]json.RawMessage) {
+	d := r.Definition
+	if d.Triage == "" || r.who.Stage != "" || form == nil {
+		return
+	}
+	unsorted := slices.ContainsFunc(d.TriagedFields(), func(name string) bool {
+		v, _ := d.Field(name).parseValue(form[name]) // readForm refuses a malformed one
+		return v.Is == ""
+	})
+	if unsorted || form[d.Triage] != nil {
+		form[d.Triage], r.derived[d.Triage] = mustMarshal(unsorted), unsorted
+	}
+}
+
+// withUnsortedTexts returns the form with a text for each triaged field that is still empty.
+func (d *Definition) withUnsortedTexts(form Values) Values {
+	for _, name := range d.TriagedFields() {
+		if form.Get(name).Is == "" {
+			form = form.With(Value{Name: name, Text: unsortedText})
+		}
+	}
+	return form
+}
+
+// checkTriage checks that a marked case begins with a stage of the district, which it leaves only complete or for its end. So no
+// other line meets an empty field, and nobody is looked for in a community that is not known.
+func (c *checker) checkTriage() {
+	d := c.d
+	if d.Triage == "" {
+		return
+	}
+	c.at = Flaw{Message: "待分派"}
+	mark, l := d.Field(d.Triage), d.triageLine()
+	if !d.isFiledField(d.Triage) || mark.Type != procedure.FieldYes || len(mark.When) > 0 || len(mark.Only) > 0 {
+		c.addFlaw("triage", "请选择一个发起时的、不带条件、不保密的勾选栏目，用来标明待分派")
+		return
+	}
+	isTicked := func(t Test) bool { return t.Of == d.Triage && !t.Not && len(t.Or) == 0 }
+	if len(d.TriagedFields()) == 0 || len(l.When) != 1 || !isTicked(l.When[0]) {
+		c.addFlaw("triage", "第一个环节须只在勾了「%s」时办理，并有一个更正栏目的答复", mark.Title)
+		return
+	}
+	above := d.Above
+	if l.Ask.Above != nil {
+		above = *l.Ask.Above
+	}
+	isLocal := func(w Who) bool { return procedure.Where(w.At) != procedure.AtDistrict }
+	tellsLocally := func(k Clock) bool { return k.Late != nil && isLocal(k.Late.Who) }
+	if isLocal(l.Ask.Who) || isLocal(above) || slices.ContainsFunc(d.Clocks, tellsLocally) {
+		c.addFlaw("triage", "分派以前还不知道是哪个社区：「%s」的办理人、上级和时限的督办都须是全区的岗位", l.Ask.Title)
+	}
+	leavesEmpty := func(a Answer) bool {
+		to := d.Line(a.Then)
+		return len(a.Revises) == 0 && (to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
+	}
+	if l.Ask.Silence != "" || slices.ContainsFunc(l.Ask.Answers, leavesEmpty) {
+		c.addFlaw("triage", "「%s」要么补上栏目，要么不予受理，不能空着往下走", l.Ask.Title)
+	}
+}

@@ -1,0 +1,126 @@
+package sim
+
+import (
+	"maps"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// fileOrder files a report as the hotline, with more fields than its text and place.
+func fileOrder(w *World, kind procedure.Kind, more Object) *Case {
+	form := Object{"what": strings.Repeat("楼道灯不亮。", 300), "place": "3 号楼", "phone": "139****0731"}
+	maps.Copy(form, more)
+	var filed struct{ Number string }
+	w.connectHotline(kind).Post("/cases", Object{"kind": kind, "form": form}).Into(&filed)
+	w.Observe()
+	return w.Case(filed.Number)
+}
+
+func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
+	story(t, func(w *World) {
+		kind, community := w.publishTemplate("report").Kind, w.Communities[0].Code
+		worker, dispatcher := only(w, community, procedure.GridWorker), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
+		sort := func(c *Case, form Object) *Response {
+			return act(dispatcher, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "sort", "form": form})
+		}
+		c := fileOrder(w, kind, nil)
+		require.Equal(t, "待分派：3 号楼", c.Case.Title)
+		require.False(t, sort(c, Object{"topic": "其他"}).OK(), "the community is missing")
+		sort(c, Object{"topic": "垃圾、卫生", "community": community}).Must()
+		require.Equal(t, []any{"grid", "垃圾、卫生：3 号楼"}, []any{c.OpenTasks()[0].Stage, c.Case.Title})
+		require.True(t, worker.Get("/cases/"+c.Number).OK())
+
+		for _, known := range []Object{{"topic": "投诉单位或工作人员", "community": ""}, {"community": community}} {
+			complaint := fileOrder(w, kind, known)
+			sort(complaint, Object{"topic": "投诉单位或工作人员", "community": community}).Must()
+			require.Equal(t, "dispatch", complaint.OpenTasks()[0].Stage)
+			require.Equal(t, 404, worker.Get("/cases/"+complaint.Number).Status)
+			require.True(t, hand(dispatcher, complaint.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
+		}
+
+		complete := fileOrder(w, kind, Object{"topic": "其他", "community": community, "unsorted": true})
+		require.Equal(t, "grid", complete.OpenTasks()[0].Stage)
+		require.False(t, w.fileAsResident(kind, Object{"topic": "其他", "what": "请处理", "place": "3 号楼"}).OK())
+		require.False(t, w.fileAsResident(kind, Object{"topic": "其他", "what": "请处理", "place": "3 号楼", "community": community,
+			"due": w.Today().String()}).OK())
+	})
+}
+
+func TestAHotlineUrgesAndAddsToItsOwnOrders(t *testing.T) {
+	story(t, func(w *World) {
+		kind, community := w.publishTemplate("report").Kind, w.Communities[0].Code
+		worker, known := only(w, community, procedure.GridWorker), Object{"topic": "其他", "community": community}
+		c := fileOrder(w, kind, known)
+		send := func(body Object) *Response {
+			r := w.connectHotline(kind).Post("/cases/"+c.Number+"/actions", body)
+			w.Observe()
+			return r
+		}
+		send(Object{"action": "urge"}).Must()
+		require.Equal(t, c.OpenTasks()[0].ID, EventsOf[procedure.Urged](c, procedure.TaskUrged)[0].Value.Task)
+		require.True(t, send(Object{"action": "urge"}).Says("urge.interval"))
+		w.Advance(w.Now().Add(2 * time.Hour))
+		w.connectHotline(kind).Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": "urge"}).Must()
+
+		require.True(t, send(Object{"action": "copy"}).Says("opinion.required"))
+		elsewhere := Object{"unit": w.Communities[1].Code, "role": procedure.GridWorker}
+		require.True(t, send(Object{"action": "copy", "opinion": "5 号楼也是", "target": elsewhere}).Says("target.unexpected"))
+		send(Object{"action": "copy", "opinion": "5 号楼也是"}).Must()
+		require.Equal(t, community, EventsOf[procedure.Copied](c, procedure.CaseCopied)[0].Value.To.Unit)
+		require.Contains(t, string(worker.Get("/cases/"+c.Number+"/events").Body), "5 号楼也是")
+
+		act(worker, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "solved", "opinion": "已修好"}).Must()
+		act(only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline), c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "satisfied"}).Must()
+		require.True(t, send(Object{"action": "urge"}).Says("case.closed"))
+	})
+}
+
+func TestAHotlinesDeadlineCountsIfItIsEarlier(t *testing.T) {
+	story(t, func(w *World) {
+		kind, community, today := w.publishTemplate("report").Kind, w.Communities[0].Code, w.Today()
+		lastDay := func(c *Case) calendar.Date {
+			var page cases.CaseDetail
+			w.connectHotline(kind).Get("/cases/" + c.Number).Into(&page)
+			for _, k := range page.Deadlines {
+				if k.Clock == "total" {
+					return k.Deadline.Deadline.Day
+				}
+			}
+			return calendar.Date{}
+		}
+		file := func(due calendar.Date) *Case { return fileOrder(w, kind, Object{"due": due.String()}) }
+		own := lastDay(fileOrder(w, kind, nil))
+		for due, want := range map[int]calendar.Date{-1: own, 0: today, 2: today.AddDays(2), 60: own} {
+			require.Equal(t, want, lastDay(file(today.AddDays(due))), due)
+		}
+
+		c, dispatcher := file(today.AddDays(2)), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
+		urgent := Object{"topic": "井盖缺失等安全隐患", "community": community}
+		act(dispatcher, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "sort", "form": urgent}).Must()
+		require.Equal(t, today.AddDays(1), lastDay(c))
+		act(only(w, community, procedure.GridWorker), c.OpenTasks()[0].ID,
+			Object{"action": "answer", "answer": "revise", "opinion": "不急", "form": Object{"topic": "其他", "community": community}}).Must()
+		require.Equal(t, today.AddDays(2), lastDay(c))
+	})
+}
+
+func TestAHotlinesOrdersKeepTheInvariants(t *testing.T) {
+	m := templatesModel()
+	m.Rounds = 1
+	m.File = func(w *World) {
+		kind := w.publishTemplate("report").Kind
+		for range 3 {
+			w.fileAsHotline(kind, Object{"what": "楼道灯不亮", "place": "3 号楼", "due": w.Today().AddDays(2).String()})
+		}
+	}
+	r, err := onSQLite(t.Context(), 1, m)
+	requireSound(t, r, err)
+	require.Positive(t, r.Coverage["lh-report/sort/sort"])
+}

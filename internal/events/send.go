@@ -8,7 +8,6 @@ import (
 	"hash/crc32"
 	"io"
 	"net/http"
-	"slices"
 	"time"
 
 	"gongzhi/internal/notify/channel"
@@ -23,7 +22,7 @@ const (
 	Timeout = 15 * time.Second
 	// Overlap is how long the former secret of a subscription signs too.
 	Overlap = 24 * time.Hour
-	// overloadPause is how long a subscription waits after its receiver has reported overload without a Retry-After.
+	// overloadPause is how long a subscription waits after its receiver has answered 429 without a Retry-After.
 	overloadPause = time.Minute
 	// maxDrained is how much of a response is read, so that its connection can be used again. Nothing of it is kept.
 	maxDrained = 16 << 10
@@ -114,7 +113,7 @@ func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	o.Attempt.Error, o.Gone = result.Err.Error(), a.status == http.StatusGone
 	if pause := webhook.RetryAfter(a.retryAfter, result.At); pause > 0 {
 		o.NotBefore = result.At.Add(pause)
-	} else if slices.Contains([]int{http.StatusTooManyRequests, http.StatusBadGateway, http.StatusGatewayTimeout}, a.status) {
+	} else if a.status == http.StatusTooManyRequests {
 		o.NotBefore = result.At.Add(overloadPause)
 	}
 	if !result.Next.IsZero() {

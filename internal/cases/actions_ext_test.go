@@ -81,6 +81,9 @@ func TestEveryActionIsJudged(t *testing.T) {
 		for _, a := range servertest.APIActions(w, schema) {
 			require.NotEqual(t, string(a), a.Title())
 			no := m.May(a, task)
+			if a == procedure.ActUrge { // urging a case urges one of its tasks
+				no = m.May(a, w.TaskID)
+			}
 			require.True(t, no == nil || no.Code != "action.unknown", "%s is not judged", a)
 		}
 	}

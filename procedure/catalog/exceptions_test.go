@@ -18,7 +18,7 @@ var rewrites = map[string][]exception{
 	"annul_district":  {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
 	"reseat_district": {{"election-complaint", "reseated", "a case has either this stage or the street's"}},
 
-	"grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
+	"sort": revised, "grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
 	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 

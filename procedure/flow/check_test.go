@@ -62,6 +62,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"wait.undated day", func(d *Definition) { d.insert("done", Line{Name: "day", Wait: &Wait{Title: "等", Basis: own}}) }},
 		{"wait.undated day", func(d *Definition) {
 			d.Public, d.Discreet, d.Reopen, d.Form = false, nil, nil, append(d.Form, Field{Name: "visit", Title: "上门", Type: procedure.FieldDate, Optional: true})
+			d.Triage = ""
 			d.Order = []Line{ask("a"), {Name: "day", Wait: &Wait{Title: "等", Basis: own, Until: "visit"}}, *d.Line("refused")}
 			d.Field("phone").Only = []string{"a"}
 		}},

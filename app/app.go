@@ -60,6 +60,8 @@ type App struct {
 	Base    string // the base path of the site, or ""
 	Metrics string // the address of the metrics listener, or ""
 	Store   *stores.Store
+	// Founding is the text to print while there is no administrator: it has the one-time address at which the first is created.
+	Founding string
 
 	kinds       procedureSet
 	instruments instruments
@@ -187,7 +189,15 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	return a.serveAPI(cfg, api)
+	secret, err := s.PrepareFounding(ctx)
+	if err != nil {
+		return err
+	}
+	if err := a.serveAPI(cfg, api); err != nil {
+		return err
+	}
+	a.Founding = describeFounding(secret, a.Addr, a.Base, cfg.PublicURL)
+	return nil
 }
 
 // openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts have

@@ -82,7 +82,7 @@ func (c *services) assemble(list []feature) error {
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader, Serials: c.store,
 		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
-		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.intakeReads, Clock: c.clock, Logger: c.log,
+		Catalog: c.catalog, Intakes: c.intakes, Groups: catalog.Groups(), Definitions: s, FormReads: c.intakeReads, Clock: c.clock, Logger: c.log,
 	}
 	signIn := auth.Deps{
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,

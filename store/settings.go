@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"gorm.io/gorm"
+
 	"gongzhi/store/db"
 )
 
@@ -32,4 +34,9 @@ func (s *Store) InitSetting(ctx context.Context, name, value string) (string, er
 func (r *Reader) Setting(ctx context.Context, name string) (string, bool, error) {
 	row, found, err := db.Optional[settingRow](r.db.Read(ctx).Where("id = ?", name), "the setting")
 	return row.Value, found, err
+}
+
+// TakeSetting deletes a setting in tx, and returns refusal if there is none. Of concurrent transactions, only one succeeds.
+func TakeSetting(tx *gorm.DB, name string, refusal error) error {
+	return db.RequireChange(tx.Where("id = ?", name).Delete(&settingRow{}), "delete the setting", refusal)
 }

@@ -16,6 +16,9 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 	intakes := map[procedure.Kind]procedure.Intake{admission.Kind: admission.Intake(nil), consent.Kind: consent.Intake(nil)}
 	storetest.Suite(t, url, map[string]func(*testing.T, storetest.Bundle){
 		"Definitions":                 testDefinitions,
+		"Founding/Once":               testFoundingOnce,
+		"Founding/AfterCommand":       testFoundingAfterCommand,
+		"Founding/FirstPasswords":     testReissueFirstPasswords,
 		"ResidentCodes":               testResidentCodes,
 		"Append/Retry":                testAppendRetry,
 		"Append/Refusals":             testAppendRefusals,

@@ -35,6 +35,7 @@ func main() {
 			if a.Metrics != "" {
 				fmt.Println("指标：http://" + a.Metrics + "/metrics")
 			}
+			fmt.Print(a.Founding)
 			return a.Run(c.Context())
 		}}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)

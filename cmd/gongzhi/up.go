@@ -172,7 +172,7 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 	return cfg, parts, err
 }
 
-// announce prints the program's address and any demo or training hints in a single write, so that a script reads them together.
+// announce prints the program's address and any hints in a single write, so that a script reads them together.
 func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.Duration) {
 	out := &strings.Builder{}
 	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)
@@ -185,5 +185,5 @@ func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.D
 	case demo.Training:
 		u.announceTraining(ctx, out, a.Store)
 	}
-	fmt.Fprint(to, out)
+	fmt.Fprint(to, out.String()+a.Founding)
 }

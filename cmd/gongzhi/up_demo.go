@@ -84,19 +84,10 @@ func (u *up) printDemoAccounts(out io.Writer) {
 	}
 }
 
-// announceTraining prints a training district's notice and current time and, if it has no units yet, the commands that set it up.
+// announceTraining prints a training district's notice and current time.
 func (u *up) announceTraining(ctx context.Context, out io.Writer, s *stores.Store) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
 	if now, err := app.CaseTime(ctx, s); err == nil {
 		fmt.Fprintf(out, "培训的时间是 %s（--now 只在第一次启动时起作用）\n", now.In(calendar.Zone).Format("2006-01-02 15:04"))
 	}
-	if units, err := s.Units(ctx); err != nil || len(units) > 0 {
-		return
-	}
-	folder := "'" + strings.ReplaceAll(u.data, "'", `'\''`) + "'"
-	fmt.Fprintf(out, `还没有账号。在另一个终端里建立本区和第一个管理员，编码和名称换成自己的：
-  gongzhi unit add XW 星梧区 district --data %[1]s
-  gongzhi user add admin.one 张某 --unit XW --data %[1]s
-第二条命令等着输入密码，输完按回车，再按 Ctrl-D。然后登录，导入单位和人员。
-`, folder)
 }

@@ -38,6 +38,8 @@ type Service struct {
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
+	// Groups has, by kind, the group with which a district switches a built-in procedure on or off. No filing is refused for it.
+	Groups map[procedure.Kind]string
 	// Definitions has every published version of the procedures that districts define; FormReads is what their forms are checked against.
 	Definitions Definitions
 	FormReads   flow.Reads
@@ -101,6 +103,8 @@ type Reader interface {
 type People interface {
 	procedure.Staffing
 	vacancy.Posts
+	// DistrictSetup says which procedures a district uses.
+	DistrictSetup(ctx context.Context, district string) (record.DistrictSetup, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the one that filed it.

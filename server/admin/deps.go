@@ -66,6 +66,7 @@ type Reader interface {
 	// Contacts returns the contacts of some accounts; without a login, of all.
 	Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error)
 	CustomPosts(ctx context.Context) ([]record.CustomPost, error)
+	DistrictSetup(ctx context.Context, district string) (record.DistrictSetup, error)
 	// FindPeople searches for users who can be given a task, and returns how many more match.
 	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
 	// Lists returns the versions of a district's list without their items, newest first.
@@ -82,6 +83,8 @@ type Reader interface {
 	// RunningDeadlines returns the running deadlines of the open cases in a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
+	// UnclaimedAccounts returns the logins of the enabled accounts that creator has made and that still have their first password.
+	UnclaimedAccounts(ctx context.Context, creator string) ([]string, error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	Units(ctx context.Context) ([]record.Unit, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
@@ -103,9 +106,16 @@ type People interface {
 	CreateUser(ctx context.Context, u record.User, passwordHash string) error
 	DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error
 	EndPost(ctx context.Context, id, lastDay string) error
+	// Found stores the first administrator and the district, once.
+	Found(ctx context.Context, f record.Founding) error
+	// FoundingSecret returns the secret that a founding needs, or "" once anybody has been appointed.
+	FoundingSecret(ctx context.Context) (string, error)
+	// ReissueFirstPasswords replaces the passwords of some of creator's UnclaimedAccounts, all or none.
+	ReissueFirstPasswords(ctx context.Context, creator string, hashes map[string]string) error
 	// Reorganise moves or merges a unit, or previews that.
 	Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error)
 	SaveCalendarYear(ctx context.Context, table calendar.YearTable) error
+	SaveDistrictSetup(ctx context.Context, district string, setup record.DistrictSetup, entry record.AuditEntry) error
 	SavePost(ctx context.Context, p record.Post) error
 	ApplyStaffing(ctx context.Context, c record.Staffing) error
 }

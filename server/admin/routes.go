@@ -55,7 +55,14 @@ func (s *Service) routes() []rest.Route {
 		rest.Delete("/post-types/{id}", "deleteCustomPost", access.Administers, "删除自设岗位", rest.Once(s.deleteCustomPost)).
 			Described("在任的人随之免去。还有待办的，409 custom_post.open_tasks。"),
 		rest.Get("/setup", "setup", access.Administers, "开始使用", rest.Bind(s.getSetup)).
-			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
+			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。没有开通的事项不在其中。"),
+		rest.Put("/setup", "changeSetup", access.Administers, "开通事项，确认本地规定", rest.Once(s.changeSetup)).
+			Described("没写的不变。没有开通的事项，页面不提供，也不查它的岗位；在办的照常办理，经接口发起的照常受理。"),
+		rest.Post("/setup/passwords", "reissuePasswords", access.Administers, "重发初始密码", rest.Bind(s.reissuePasswords)).WithoutKey().
+			Described("只限本人新建或者导入、还没有改过密码的账号，不算重置。原来的初始密码作废，新的只在这次答复里。"),
+		rest.Get("/founding", "founding", access.Public, "本系统是否还没有启用", rest.Bind(s.getFounding)),
+		rest.Post("/founding", "found", access.Public, "建立本区和第一个管理员", rest.Bind(s.found)).WithoutKey().
+			Described("secret 是程序启动时印出的启用码。任命过任何人以后，409 founding.done。"),
 
 		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.getOfficers)).
 			Described("notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。"),

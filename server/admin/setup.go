@@ -17,9 +17,15 @@ type Setup struct {
 	District   string             `json:"district" doc:"empty: the administrator's area has no district yet"`
 	Districts  []record.Unit      `json:"districts" doc:"those that the administrator can choose"`
 	Items      []SetupItem        `json:"items"`
-	Posts      []vacancy.PostNeed `json:"posts" doc:"each post that some procedure needs"`
+	Posts      []vacancy.PostNeed `json:"posts" doc:"each post that some procedure in use needs"`
 	Procedures []ProcedureNeeds   `json:"procedures"`
 	Misplaced  []MisplacedPost    `json:"misplaced"`
+
+	Steps          []SetupStep      `json:"steps"`
+	Groups         []ProcedureGroup `json:"groups"`
+	VacantOfficers []procedure.Role `json:"vacant_officers" doc:"those of operator and auditor that nobody holds; cases run without them"`
+	Unclaimed      []StaffPerson    `json:"unclaimed" doc:"accounts that the caller has made and that still have their first password"`
+	PublicURL      string           `json:"public_url,omitempty"`
 }
 
 // ProcedureNeeds are the posts that one procedure needs.
@@ -39,35 +45,75 @@ type setupInput struct {
 	District string `query:"district" maxLength:"32" doc:"for an administrator of a city; by default the first"`
 }
 
-func (s *Service) proceduresOfferedIn(district string) []procedure.Procedure {
-	return slices.DeleteFunc(slices.Clone(s.Cases.Catalog()), func(p procedure.Procedure) bool { return !p.IsOfferedIn(district) })
-}
-
-// getSetup returns a district's setup checklist, and the posts that its procedures need.
-func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
-	units := access.From(ctx).Units()
-	var v Setup
+// administeredDistricts returns the districts in use, and the streets that stand alone, in the caller's area, in the order of their codes.
+func administeredDistricts(ctx context.Context) (districts []record.Unit) {
+	who := access.From(ctx)
+	units := who.Units()
 	for _, u := range units {
-		if access.DistrictOf(u.Code, units) == u.Code && access.InArea(u, access.From(ctx).Area) && !u.Disabled {
-			v.Districts = append(v.Districts, u)
+		if access.DistrictOf(u.Code, units) == u.Code && access.InArea(u, who.Area) && !u.Disabled {
+			districts = append(districts, u)
 		}
 	}
-	slices.SortFunc(v.Districts, func(a, b record.Unit) int { return cmp.Compare(a.Code, b.Code) })
-	i := slices.IndexFunc(v.Districts, func(u record.Unit) bool { return in.District == "" || u.Code == in.District })
-	switch {
-	case i < 0 && in.District != "":
-		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的区，或者它不归您管。", in.District)
-	case i < 0:
+	slices.SortFunc(districts, func(a, b record.Unit) int { return cmp.Compare(a.Code, b.Code) })
+	return districts
+}
+
+// findDistrict returns the district with a code, or the first one if code is empty.
+func findDistrict(districts []record.Unit, code string) (record.Unit, error) {
+	i := slices.IndexFunc(districts, func(u record.Unit) bool { return code == "" || u.Code == code })
+	if i < 0 {
+		return record.Unit{}, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的区，或者它不归您管。", code)
+	}
+	return districts[i], nil
+}
+
+// getSetup returns a district's steps and checklist, and the posts that the procedures in use need.
+func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
+	v := Setup{Districts: administeredDistricts(ctx), PublicURL: s.PublicURL}
+	if len(v.Districts) == 0 && in.District == "" {
 		v.Items = []SetupItem{{Key: "units", Title: "单位", State: setupMissing, Text: "还没有区。请先建区，再建它的部门、街道和社区；一张表可以一次建齐。", Link: linkImport}}
 		return rest.Answer(v), nil
 	}
-	district := v.Districts[i]
+	district, err := findDistrict(v.Districts, in.District)
+	if err != nil {
+		return nil, err
+	}
+	units := access.From(ctx).Units()
 	roster, err := vacancy.Load(ctx, s.Reader, units, district.Code, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}
-	catalog := s.proceduresOfferedIn(district.Code)
-	v.District, v.Posts = district.Code, roster.AllNeeds(catalog)
+	setup, err := s.Reader.DistrictSetup(ctx, district.Code)
+	if err != nil {
+		return nil, err
+	}
+	users, err := s.usersOf(ctx, district)
+	if err != nil {
+		return nil, err
+	}
+	officers, err := s.Access.OfficersOf(ctx, district.Path, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	if v.Unclaimed, err = s.findUnclaimed(ctx, users); err != nil {
+		return nil, err
+	}
+	if v.Items, err = s.setupItems(ctx, district, roster, users, officers); err != nil {
+		return nil, err
+	}
+	catalog := s.proceduresInUse(district.Code, setup)
+	v.District, v.Groups = district.Code, groupsOf(setup)
+	v.addPosts(roster, catalog, units)
+	v.VacantOfficers = slices.DeleteFunc([]procedure.Role{procedure.Operator, procedure.Auditor}, func(role procedure.Role) bool {
+		return slices.ContainsFunc(officers, access.InRole(role))
+	})
+	v.Steps = []SetupStep{staffStep(v, roster, users), proceduresStep(v, roster, setup), rulesStep(v, setup), peopleStep(v, users, catalog)}
+	return rest.Answer(v), nil
+}
+
+// addPosts adds the posts that the procedures of catalog need, and those that are misplaced or left over.
+func (v *Setup) addPosts(roster *vacancy.Roster, catalog []procedure.Procedure, units map[string]record.Unit) {
+	v.Posts = roster.AllNeeds(catalog)
 	for _, p := range catalog {
 		v.Procedures = append(v.Procedures, ProcedureNeeds{Kind: p.Kind, Name: p.Name, Needs: roster.Needs(p, catalog)})
 	}
@@ -76,7 +122,5 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 			v.Misplaced = append(v.Misplaced, MisplacedPost{p, why})
 		}
 	}
-	v.Items, err = s.setupItems(ctx, district, roster)
 	v.Items = append(v.Items, leftoverItems(roster, units)...)
-	return rest.Answer(v), err
 }

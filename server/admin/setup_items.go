@@ -43,17 +43,9 @@ type SetupLink struct {
 
 var linkImport = SetupLink{"批量导入", "/admin/staff"}
 
-// setupItems returns the items of a district's setup checklist.
-func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *vacancy.Roster) ([]SetupItem, error) {
+// setupItems returns the items of a district's setup checklist. users come from usersOf; officers are the separated posts held today.
+func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *vacancy.Roster, users []record.User, officers []record.Post) ([]SetupItem, error) {
 	today := calendar.DateOf(s.Clock.Now())
-	users, err := s.Reader.Users(ctx, record.UserFilter{Area: district.Path, Day: today.String(), InUse: true})
-	if err != nil {
-		return nil, err
-	}
-	officers, err := s.Access.OfficersOf(ctx, district.Path, today.String())
-	if err != nil {
-		return nil, err
-	}
 	separated, err := s.Access.DutiesSeparated(ctx, district.Path)
 	if err != nil {
 		return nil, err
@@ -71,15 +63,20 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 		return nil, err
 	}
 	packs, err := s.rulesItem(ctx, district)
-	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers, separated), calendarItem(cal, today),
+	return []SetupItem{unitsItem(district, roster), accountsItem(users), officersItem(officers, separated), calendarItem(cal, today),
 		taskListItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
+}
+
+// countUnits says how many departments, streets and communities a district has.
+func countUnits(r *vacancy.Roster) string {
+	count := func(level procedure.Level) int { return len(r.Units(level)) }
+	return fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区", count(procedure.Department), count(procedure.Street), count(procedure.Community))
 }
 
 // unitsItem returns the setup item that says whether the district has communities and departments.
 func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	communities, departments := len(r.Units(procedure.Community)), r.Units(procedure.Department)
-	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"},
-		Text: fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区。", len(departments), len(r.Units(procedure.Street)), communities)}
+	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"}, Text: countUnits(r) + "。"}
 	if communities == 0 {
 		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
 		return item
@@ -102,19 +99,16 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 }
 
 // accountsItem returns the setup item that says whether anybody can work on cases, and which accounts have no post.
-func accountsItem(users []record.User, today string) SetupItem {
+func accountsItem(users []record.User) SetupItem {
 	item := SetupItem{Key: "accounts", Title: "账号", State: setupDone, Link: SetupLink{"查看账号", "/admin/users"}, Text: fmt.Sprintf("%d 个在用的账号。", len(users))}
 	var idle []string
-	working := false
 	for _, u := range users {
-		posts := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Ended(today) })
-		if len(posts) == 0 {
+		if len(u.Posts) == 0 {
 			idle = append(idle, u.Name)
 		}
-		working = working || slices.ContainsFunc(posts, func(p record.Post) bool { return !slices.Contains(procedure.SeparatedRoles(), p.Role) })
 	}
 	switch {
-	case !working:
+	case !slices.ContainsFunc(users, worksOnCases):
 		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有办理业务的人。"
 	case len(idle) > 0:
 		item.State = setupAdvised
@@ -177,7 +171,7 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 // taskListItem returns the setup item that says whether the district has a task list (清单) for its communities.
 func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
-		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用起步清单，或者导入本区的。"}
+		Text: "还没有清单：准入照样可以申请，只是无从对照。请准入办登录，在「清单和台账」里采用起步清单，或者导入本区的。"}
 	switch {
 	case len(versions) > 0:
 		item.State, item.Text = setupDone, "现行清单是 "+versions[0].Version+" 版。"

@@ -27,11 +27,11 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 	if len(s.Channels) == 0 {
 		return item, nil
 	}
-	today, units := s.Clock.Today(), map[string]string{}
+	units := map[string]string{}
 	var logins []string
 	for _, u := range users {
-		if i := slices.IndexFunc(u.Posts, func(p record.Post) bool { return p.To == "" || p.To >= today }); i >= 0 {
-			logins, units[u.ID] = append(logins, u.ID), u.Posts[i].UnitName
+		if len(u.Posts) > 0 {
+			logins, units[u.ID] = append(logins, u.ID), u.Posts[0].UnitName
 		}
 	}
 	choices, err := s.Reader.Recipients(ctx, logins)

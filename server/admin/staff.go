@@ -224,7 +224,11 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		v.Waiting = append(v.Waiting, v.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
 	for _, d := range r.Rosters(known) {
-		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresOfferedIn(d.District.Code)), func(n vacancy.PostNeed) bool { return !n.Missing() })
+		setup, err := s.Reader.DistrictSetup(ctx, d.District.Code)
+		if err != nil {
+			return v, change, err
+		}
+		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresInUse(d.District.Code, setup)), func(n vacancy.PostNeed) bool { return !n.Missing() })
 		if len(needs) > 0 {
 			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}

@@ -21,11 +21,15 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 	if err != nil {
 		return nil, err
 	}
+	unused, err := s.Cases.UnusedGroups(ctx, who)
+	if err != nil {
+		return nil, err
+	}
 	_, buys := access.Buyer(who, "")
 	me := Me{
 		User:  UserRef{ID: who.User.ID, Name: who.User.Name},
 		Posts: who.Posts, Active: who.Active, Demo: s.Demo, Now: s.Clock.Now(), Counts: counts,
-		Menu: s.menuOf(who), First: who.First,
+		Menu: s.menuOf(who, unused), First: who.First,
 		May: MeRights{Operate: who.Has(access.Operators...), KeepList: who.Has(access.KeepsLists.Roles...), Buy: buys,
 			Audit: who.Has(access.Audits.Roles...)},
 	}
@@ -36,12 +40,12 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 }
 
 // menuOf returns the keys of the console's menu entries for all of a user's posts, without duplicates. An entry that only a later post
-// has is inserted after the entry that precedes it in that post's menu.
-func (s *Service) menuOf(who *access.Principal) []string {
+// has is inserted after the entry that precedes it in that post's menu. The features named in unused add none.
+func (s *Service) menuOf(who *access.Principal, unused []string) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {
 		next := 0
-		for _, entry := range s.menuOfRole(in.Active.Role, in.District) {
+		for _, entry := range s.menuOfRole(in.Active.Role, in.District, unused) {
 			if !slices.Contains(merged, entry) {
 				merged = slices.Insert(merged, next, entry)
 			}
@@ -51,7 +55,7 @@ func (s *Service) menuOf(who *access.Principal) []string {
 	return merged
 }
 
-func (s *Service) menuOfRole(role procedure.Role, district string) []string {
+func (s *Service) menuOfRole(role procedure.Role, district string, unused []string) []string {
 	menu := []string{"desk"}
 	if slices.Contains(access.Leaders(), role) {
 		menu = append(menu, "overview")
@@ -61,7 +65,7 @@ func (s *Service) menuOfRole(role procedure.Role, district string) []string {
 	}
 	menu = append(menu, "cases")
 	for _, m := range s.features {
-		if m.Menu != nil {
+		if m.Menu != nil && !slices.Contains(unused, m.Name) {
 			menu = append(menu, m.Menu(role)...)
 		}
 	}

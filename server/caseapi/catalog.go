@@ -22,6 +22,10 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+	unused, err := s.Cases.UnusedGroups(ctx, who)
+	if err != nil {
+		return nil, err
+	}
 	cards := []ProcedureCard{}
 	for _, p := range all {
 		offered := func(in *access.Principal) bool { return p.IsOfferedIn(cmp.Or(in.District, p.District)) }
@@ -29,7 +33,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			continue
 		}
 		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: decidingPosts(p),
-			Start: p.Start, Refuses: p.Refuses}
+			Start: p.Start, Refuses: p.Refuses, Unused: slices.Contains(unused, s.Cases.Groups[p.Kind])}
 		starters, no := cases.Starters(who, p, p.CanBeStartedBy)
 		if no != nil {
 			starters = cases.StartingSigners(signers, p)

@@ -18,6 +18,7 @@ type ProcedureCard struct {
 	Refuses    bool           `json:"refuses,omitempty" doc:"with it a community refuses work that is on no list"`
 	MayPrepare bool           `json:"may_prepare,omitempty" doc:"the session is an assistant, and can fill it in for the first of posts to submit"`
 	WhyNot     string         `json:"why_not,omitempty"`
+	Unused     bool           `json:"unused,omitempty" doc:"the district has switched it off: the console does not offer it, but a filing is accepted"`
 	Posts      []record.Post  `json:"posts,omitempty" doc:"of the person that may start it, one for each unit; a case is filed in the first"`
 }
 

@@ -59,6 +59,7 @@ type Config struct {
 	// Procedures are the built-in procedures besides the sample one.
 	Procedures []procedure.Procedure
 	Intakes    map[procedure.Kind]procedure.Intake
+	Groups     map[procedure.Kind]string
 
 	Reader    Reader
 	Logins    auth.Logins // nil: the World's store
@@ -132,7 +133,7 @@ func (w *World) assemble(c Config) {
 	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k}
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader, Serials: f,
 		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
-		Catalog: catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
+		Catalog: catalog, Intakes: c.Intakes, Groups: c.Groups, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
 		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
 	var features []module.Module

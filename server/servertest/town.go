@@ -42,6 +42,9 @@ func Actor(login string) procedure.Actor {
 	return procedure.Actor{User: p.login, Name: p.name, Unit: p.unit, Role: p.role}
 }
 
+// emptyDatabase has only the schema.
+var emptyDatabase = storetest.Template{Fill: func(context.Context, *stores.Store) error { return nil }}
+
 // town is a database with the units and people of the world. Every test has a copy.
 var town = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) error {
 	for _, u := range []record.Unit{

@@ -74,6 +74,15 @@ func New(t *testing.T, change ...func(*Config)) *World {
 	return w
 }
 
+// NewEmpty returns a World without units, accounts and cases, as after the first start of a program.
+func NewEmpty(t *testing.T, change ...func(*Config)) *World {
+	t.Helper()
+	w, c := configure(t, change)
+	c.Demo = false
+	w.open(&emptyDatabase, c)
+	return w
+}
+
 // configure returns a World without a store, and its configuration after the changes.
 func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 	w := &World{T: t, Log: &bytes.Buffer{}, Kind: casestest.Procedure(), Now: Monday, Clock: procedure.RealClock(), Blobs: map[string][]byte{}}

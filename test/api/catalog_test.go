@@ -19,7 +19,9 @@ import (
 )
 
 // withCatalog gives a world every built-in procedure.
-func withCatalog(c *servertest.Config) { c.Procedures, c.Intakes = catalog.All(), catalog.Intakes(nil) }
+func withCatalog(c *servertest.Config) {
+	c.Procedures, c.Intakes, c.Groups = catalog.All(), catalog.Intakes(nil), catalog.Groups()
+}
 
 // TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's office is not named.
 func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {

@@ -21,7 +21,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	const password = "Nine-Rivers-2026"
 	dir := t.TempDir()
 	p := up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02")
-	eventually(t, "it says how to make the first account", startLimit, func() bool { return strings.Contains(p.out.String(), "gongzhi user add") })
+	eventually(t, "it says how to make the first account", startLimit, func() bool { return strings.Contains(p.out.String(), p.url+"/start#") })
 	must(t, "unit", "add", "LH", "临河区", "district", "--data", dir)
 	out, code := runs(t, password+"\n", "user", "add", "boss", "示例-管", "--unit", "LH", "--data", dir)
 	require.Zero(t, code, out)
@@ -50,7 +50,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	p.stop(t)
 	require.Contains(t, p.out.String(), "培训的时间是 2026-07-01")
 	require.NotContains(t, p.out.String(), demo.Password)
-	require.NotContains(t, p.out.String(), "gongzhi user add")
+	require.NotContains(t, p.out.String(), "/start#")
 
 	out, code = runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)

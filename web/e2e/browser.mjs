@@ -58,28 +58,27 @@ let spec = basename(process.argv[1], ".spec.mjs");
 
 /**
  * The address under test: BASE_URL, or a fresh demonstration of the built program, on a free port unless one is named.
- * With `install`, which prepares the empty data directory, the program always starts, and without the demonstration.
+ * With `empty` the program always starts, and without the demonstration. `said` is what it has printed at its start.
  */
-export async function target({ flags = [], env = {}, port = 0, install } = {}) {
-  if (process.env.BASE_URL && !install) {
+export async function target({ flags = [], env = {}, port = 0, empty = false } = {}) {
+  if (process.env.BASE_URL && !empty) {
     return { url: process.env.BASE_URL.replace(/\/$/, ""), close: () => {} };
   }
   if (!existsSync(program)) {
     throw new Error(`${program} is missing: run «make build», or set BASE_URL to a running demonstration`);
   }
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
-  install?.(data);
   const child = spawn(
     program,
-    ["up", ...(install ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags],
+    ["up", ...(empty ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags],
     {
       env: { GOGC: "400", ...process.env, ...env },
       stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
     },
   );
   const ended = new Promise((resolve) => child.once("exit", resolve));
+  let said = "";
   const url = await new Promise((resolve, reject) => {
-    let said = "";
     child.stdout.on("data", (chunk) => {
       said += chunk;
       const address = said.match(/http:\/\/127\.0\.0\.1:\d+/);
@@ -91,6 +90,7 @@ export async function target({ flags = [], env = {}, port = 0, install } = {}) {
   });
   return {
     url,
+    said,
     close: async () => {
       child.kill("SIGTERM");
       await ended;
@@ -140,7 +140,7 @@ export function serving(ready = async () => {}, how = {}) {
     server = await next({ ...how, env: { GOMAXPROCS: "1", ...how.env } }); // a second thread would mostly look for work
     at.url = served = server.url;
     at.browser = await launched;
-    await ready(at.url);
+    await ready(at.url, server.said);
   });
   after(() => server?.close());
   return at;

@@ -1,45 +1,63 @@
-// A district of 130 communities is set up from its own tables, without the demonstration, and begins its four main procedures.
+// A district starts on an empty folder, with the staff table as its office keeps it, and takes its first application through.
 // The clock is the real one, so every date is counted from today.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { fileURLToPath } from "node:url";
 import { both } from "./access.mjs";
-import { choose, chooseUnit, enter, find, go, program, serving, told } from "./browser.mjs";
+import { choose, enter, go, serving, told } from "./browser.mjs";
 import { Play, soon } from "./play.mjs";
 import { livingCookieOf, passwords } from "./sessions.mjs";
 
 const fixture = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const staffTable = fixture("server/admin/testdata/staff-as-first-written.xlsx");
+const staffTable = fixture("internal/domain/staff/testdata/staff-as-written.xlsx");
 const listTable = fixture("internal/domain/lists/testdata/district.xlsx");
 
-const admin = { login: "admin.one", password: "Linhe-first-2026" };
-// The head of 新华社区 in 东关街道 is its director and its Party secretary (一肩挑).
-const logins = ["tjj.jb", "zrb", "jd1.sqb", "jd1.sj", "sq101.zr"];
-const [department, office, street, leader, head] = logins;
-const community = "东关街道新华社区";
-const roles = { 社区主任: "community.director", 社区党组织书记: "party.secretary" };
-
-/** The commands of the handbook's 第一个管理员. */
-function install(data) {
-  const gongzhi = (...args) =>
-    execFileSync(program, [...args, "--data", data], { input: admin.password, stdio: "pipe" });
-  gongzhi("migrate");
-  gongzhi("unit", "add", "LH", "临河区", "district");
-  gongzhi("user", "add", admin.login, "示例-首任", "--unit", "LH");
-}
+const admin = "guanliyuan";
+const ownPassword = "Qinglan-first-2026";
+// Its head is both its director and its Party secretary (一肩挑).
+const community = "柳岸社区";
 
 let play;
+let startAddress;
 const at = serving(
-  (url) => {
+  (url, said) => {
     play = new Play(url);
-    passwords.set(admin.login, admin.password);
+    [startAddress] = said.match(/http:\S+\/start#\S+/);
+    passwords.set(admin, ownPassword);
   },
-  { install },
+  { empty: true },
 );
 
+/** The sign-in notices that the administrator has downloaded: whom each is for, the login and the first password. */
+let notices = [];
+const noticesFor = (words) => notices.filter((notice) => notice.who.includes(words));
+
 const inDays = (n) => new Date(Date.now() + n * 24 * 60 * 60_000).toISOString().slice(0, 10);
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** Does what a user does with the mouse, and counts the clicks. Entering a field is one; choosing from a list or a file dialog is two. */
+const user = {
+  clicks: 0,
+  async click(target) {
+    this.clicks += 1;
+    await target.click();
+  },
+  async type(page, fields) {
+    for (const [label, text] of Object.entries(fields)) {
+      this.clicks += 1;
+      await page.getByLabel(label, { exact: true }).fill(text);
+    }
+  },
+  async appoint(page, post, name) {
+    this.clicks += 2;
+    await choose(page, page.getByRole("combobox", { name: post, exact: true }), name);
+  },
+  async upload(input, file) {
+    this.clicks += 2;
+    await input.setInputFiles(file);
+  },
+};
 
 /** Fills in fields of a form by name. A date is confirmed with Enter. */
 async function fill(page, fields) {
@@ -51,17 +69,17 @@ async function fill(page, fields) {
   }
 }
 
-/** Picks the community by its name, which only its street tells from another's. */
+/** Picks the community by its name. */
 async function pickCommunity(page, field) {
   await page.locator(field).fill(community);
-  await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "新华社区" }).click();
+  await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: community }).first().click();
   await page.locator(field).blur();
 }
 
 /** Submits the form and returns the number of the new case. */
 async function submit(page) {
   await page.locator(".form-submit button[type=submit]:not([aria-disabled=true])").click();
-  await page.waitForURL(/\/cases\/LH-/);
+  await page.waitForURL(/\/cases\/QL-/);
   return decodeURIComponent(new URL(page.url()).pathname.split("/").at(-1));
 }
 
@@ -77,108 +95,87 @@ async function decide(page, number, answer, complete = async () => {}) {
   await told(page, `已办理：${answer}`);
 }
 
-/** Waits until a case has a task of a stage in a state, and returns it. */
-async function taskOf(number, stage, state) {
-  const task = await soon(async () => {
-    const { tasks } = await play.ask(head, "GET", `/cases/${number}`);
-    return tasks.find((t) => t.stage === stage && t.state === state);
-  }, 30_000);
-  assert.ok(task, `${number} has no ${state} task of ${stage}`);
-  return task;
+/** Replaces somebody's first password through the API, and returns the login. */
+async function signedIn({ login, password }) {
+  if (!passwords.has(login)) {
+    passwords.set(login, password);
+    await play.ask(login, "PUT", "/session/password", { old: password, new: ownPassword });
+    passwords.set(login, ownPassword);
+    await livingCookieOf(at.url, login); // the change has ended the session
+  }
+  return login;
 }
 
 describe("a district's first day", { concurrency: 1 }, () => {
   // Each step stands on the one before: after a failure the rest only says so.
   let broken = "";
   const step = (name, work) =>
-    it(name, async () => {
+    it(name, async (t) => {
       assert.equal(broken, "", "an earlier step failed");
       broken = name;
-      await at.visit("wide", work);
+      await at.visit("wide", (page) => work(page, t));
       broken = "";
     });
-  const cases = {};
+  let number;
 
-  step("shows the first administrator what is missing, and takes the staff table after its questions", async (page) => {
+  step("leads from the printed address to the first application in at most 30 clicks", async (page, t) => {
     await page.goto("/login");
-    await page.getByLabel("账号", { exact: true }).fill(admin.login);
-    await page.getByLabel("密码", { exact: true }).fill(admin.password);
-    assert.equal(await page.getByLabel("查找演示账号").count(), 0);
-    await page.getByRole("button", { name: "登录", exact: true }).click();
-    await page.waitForURL("**/admin/setup");
-    await page.getByText("本区还没有人担任准入办。").first().waitFor();
-    await page.locator(".setup-line", { hasText: "还没有" }).first().getByRole("button").click();
+    await page.getByRole("link", { name: "建立本区和第一个管理员" }).waitFor();
 
-    await page.getByLabel("人员表文件").setInputFiles(staffTable);
-    await page.getByText("有 4 处需要您说明").waitFor();
-    const questions = page.locator(".question");
-    assert.match((await questions.allInnerTexts()).join(), /新华社区[\s\S]*党工委书记[\s\S]*社区工作者/);
-    assert.equal(await page.getByRole("button", { name: "确认导入" }).count(), 0);
-    for (const question of await questions.all()) {
-      if ((await question.getByRole("radio").count()) > 0) {
-        await question.getByRole("radio").first().check();
-      } else {
-        await choose(page, question.getByRole("combobox"), "");
-      }
-    }
-    await page.getByRole("button", { name: "按回答重新核对" }).click();
-    await page.getByText(/^将增加 160 个单位、\d+ 个账号、614 个岗位。$/).waitFor();
-    await page
-      .getByText(/只在街道里找法律顾问/)
-      .first()
-      .waitFor();
-    await page.getByRole("button", { name: "确认导入" }).click();
-    const saved = page.waitForEvent("download");
-    await page.getByRole("link", { name: "下载初始密码" }).click();
-    for (const [, login, password] of readFileSync(await (await saved).path(), "utf8").matchAll(
-      /账号 (\S+)\s初始密码 (\S+)/g,
-    )) {
-      passwords.set(login, password);
-    }
-    for (const login of logins) {
-      const own = `${passwords.get(login)}-Own1`;
-      await play.ask(login, "PUT", "/session/password", { old: passwords.get(login), new: own });
-      passwords.set(login, own);
-      await livingCookieOf(at.url, login); // the change has ended the session
-    }
-    const { posts } = await play.ask(head, "GET", "/session");
-    assert.deepEqual(posts.map((p) => p.role_name).sort(), ["社区主任", "社区党组织书记"]);
-  });
+    await page.goto(startAddress);
+    await user.type(page, { 区的名称: "青岚区", 您的姓名: "示例-首任", 账号: admin });
+    await user.type(page, { 密码: ownPassword, 再填一次密码: ownPassword });
+    await both(page, "first-day-start");
+    await user.click(button(page, "建立并登录"));
 
-  step("names the one vacant post and has it filled, and shows the district's rules", async (page) => {
-    await enter(page, admin.login, "/admin/setup");
-    await page
-      .getByText(/等 5 个街道还没有法律顾问/)
-      .first()
-      .waitFor();
-    assert.deepEqual(await page.locator(".setup-lacks").allInnerTexts(), ["缺法律顾问"]);
-    await both(page, "first-day-setup");
-    await page.getByRole("button", { name: "任命法律顾问" }).click();
-    const dialog = page.getByRole("dialog");
-    await find(page, dialog.getByLabel("谁"), "lawyer");
-    await chooseUnit(page, dialog.getByRole("combobox", { name: "单位" }), "东关街道");
-    await dialog.getByRole("button", { name: /^任\s?职$/ }).click();
-    await page
-      .getByText(/等 4 个街道还没有法律顾问/)
-      .first()
-      .waitFor();
+    await page.getByText("已完成 0/4").waitFor();
+    await both(page, "first-day-staff");
+    await user.upload(page.getByLabel("人员表文件"), staffTable);
+    await user.click(page.getByRole("button", { name: /^确认导入/ }));
 
-    await go(page, "/admin/rules");
-    await page.getByRole("heading", { name: "临河区的规则：还没有修改过" }).waitFor();
-    assert.doesNotMatch(await page.locator("main").innerText(), /星梧区/);
+    await page.getByText(/^已有 6 个部门、3 个街道、30 个社区/).waitFor();
+    await user.appoint(page, "准入联席会议召集人", "袁丽华");
+    await user.appoint(page, "松林社区社区主任", "曾志强");
+    await user.appoint(page, "运行监控", "韩志强");
+    await user.appoint(page, "审计", "朱秀英");
+    assert.doesNotMatch(await page.locator("main").innerText(), /法律顾问/);
+    await both(page, "first-day-posts");
+    await user.click(button(page, "任命 4 人，继续"));
+
+    await button(page, "先这样办，继续").waitFor();
     await both(page, "first-day-rules");
-  });
+    await user.click(button(page, "先这样办，继续"));
 
-  step("takes the list, and an application that is not on it is accepted", async (page) => {
-    await enter(page, office, "/lists");
-    await page.getByLabel("清单文件").setInputFiles(listTable);
-    await page.getByText("表里有 11 项。本区还没有清单，全部是新增。").waitFor();
-    await page.getByRole("button", { name: "确认差别，公布新版清单" }).click();
-    await told(page, "已公布清单");
+    await button(page, "生成登录通知").waitFor();
+    await page.getByText("已完成 3/4").waitFor();
+    await both(page, "first-day-people");
+    await user.click(button(page, "生成登录通知"));
+    await user.click(page.getByRole("button", { name: /^生\s?成$/ }));
+    const saved = page.waitForEvent("download");
+    await user.click(page.getByRole("link", { name: "下载登录通知" }));
+    const text = readFileSync(await (await saved).path(), "utf8");
+    notices = [...text.matchAll(/(.+)\r\n.+\r\n账号 (\S+)\s初始密码 (\S+)/g)].map(([, who, login, password]) => ({
+      who,
+      login,
+      password,
+    }));
+    t.diagnostic(`the administrator has clicked ${user.clicks} times`);
 
-    await enter(page, department, "/launch/admission");
-    await fill(page, { title: "开具亲属关系证明", content: "为居民开具亲属关系证明" });
-    await page.locator(".finding", { hasText: "负面清单" }).first().waitFor();
+    // The clerk comes on a computer of his own.
+    const [clerk] = noticesFor("宋立新");
+    await page.context().clearCookies();
+    await page.goto("/login");
+    await user.type(page, { 账号: clerk.login, 密码: clerk.password });
+    await page.keyboard.press("Enter");
+    await user.type(page, { 现在的密码: clerk.password, 新密码: ownPassword, 再填一次新密码: ownPassword });
+    await page.keyboard.press("Enter");
+    passwords.set(clerk.login, ownPassword);
+    await user.click(page.getByRole("link", { name: "发起" }).first());
+    await user.click(page.locator(".procedure", { hasText: "社区工作准入" }).getByRole("button"));
+    await page.locator("#f_title").waitFor();
+    t.diagnostic(`with the clerk's, there are ${user.clicks} clicks`);
+    assert.ok(user.clicks <= 30, `${user.clicks} clicks`);
+
     await fill(page, {
       title: "小微服务网点摸底登记",
       legal: "年度统计调查项目（文号示例）",
@@ -188,39 +185,87 @@ describe("a district's first day", { concurrency: 1 }, () => {
       end: inDays(100),
       person_days: "12",
       fen: "9600",
-      payer: "区统计局",
+      payer: "区民政局",
       exit: "到期自动退出",
-      contact: "沈芳明",
+      contact: "宋立新",
     });
     await pickCommunity(page, "#f_communities");
-    cases.admission = await submit(page);
+    number = await submit(page);
+  });
 
-    await enter(page, office);
-    await decide(page, cases.admission, "受理并听取街道社区意见");
+  step("takes that application to its community without another word from the administrator", async (page) => {
+    const [clerk] = noticesFor("宋立新");
+    const answers = [
+      ["formal-review", "准入办", "accept"],
+      ["street-hearing", "东湖街道 袁立新", "agree"],
+      ["community-hearing", "柳岸社区 马红霞", "agree"],
+      ["joint-review", "联审成员", "agree"],
+      ["decision", "准入联席会议召集人", "agree"],
+      ["publication", "准入办", "publish"],
+      ["funding", "宋立新", "paid", { files: [await play.paper(clerk.login)] }],
+      ["handover", "柳岸社区 马红霞", "received"],
+    ];
+    for (const [stage, who, answer, more] of answers) {
+      const isOpen = async () =>
+        (await play.ask(clerk.login, "GET", `/cases/${number}`)).tasks.some(
+          (t) => t.stage === stage && t.state === "open",
+        );
+      assert.ok(await soon(isOpen, 30_000), `${stage} does not open`);
+      assert.notEqual(noticesFor(who).length, 0, who);
+      for (const notice of noticesFor(who)) {
+        await play.answer(await signedIn(notice), number, stage, answer, more);
+      }
+    }
+    await enter(page, admin, "/admin/setup");
+    await page.getByText("已完成 4/4").waitFor();
+    await both(page, "first-day-done");
+  });
+
+  step("offers other procedures once they are switched on, and then asks for their posts", async (page) => {
+    const street = await signedIn(noticesFor("东湖街道 袁立新")[0]);
+    const offer = page.locator(".procedure").getByText("小额采购", { exact: true });
+    await enter(page, street, "/launch");
+    await page.getByText(/^您的岗位不能发起的/).waitFor();
+    assert.equal(await offer.count(), 0);
+
+    await enter(page, admin, "/admin/setup");
+    await button(page, "查看：选事项，补岗位").click();
+    for (const name of [/^居民表决/, /^两委换届/, /^购买服务/]) {
+      await page.getByRole("checkbox", { name }).click();
+      await page.getByRole("checkbox", { name, checked: true }).waitFor();
+    }
+    await page.getByRole("combobox", { name: "东湖街道法律顾问" }).waitFor();
+    await both(page, "first-day-purchases");
+
+    await enter(page, street, "/launch");
+    await offer.waitFor();
   });
 
   step("lets the head of a community propose a vote, and record the Party's advice as its secretary", async (page) => {
+    const head = await signedIn(noticesFor("柳岸社区 马红霞")[0]);
     await enter(page, head, "/launch/consent");
-    await page.getByText(`以「${community} · 社区主任」的名义发起`).waitFor();
+    await page.getByText(`${community} · 社区主任」的名义发起`).waitFor();
     await fill(page, {
       estate: "新华花园",
       title: "外墙与屋面改造",
       question: "是否同意改造方案？",
       effect: "更换屋面防水，从维修资金列支。",
     });
-    cases.consent = await submit(page);
+    const vote = await submit(page);
 
     await go(page, "/desk");
-    await decide(page, cases.consent, "同意提交表决，核定清册");
-    await taskOf(cases.consent, "roll", "open");
+    await decide(page, vote, "同意提交表决，核定清册");
+    const events = await play.ask(head, "GET", `/cases/${vote}/events`);
+    assert.equal(events.findLast((e) => e.actor?.user === head).actor.role, "party.secretary");
   });
 
-  step("lets a street begin an election and a purchase", async (page) => {
+  step("lets a street begin an election and a purchase, and shows them to its leader", async (page) => {
+    const street = await signedIn(noticesFor("东湖街道 袁立新")[0]);
     await enter(page, street, "/launch/election");
     await pickCommunity(page, "#f_community");
     await fill(page, { term: "7", day: inDays(90) });
     await page.getByRole("radio", { name: "居民代表会议" }).check();
-    cases.election = await submit(page);
+    const election = await submit(page);
 
     await go(page, "/launch/purchase");
     await fill(page, { title: "居家养老服务", item: "居家养老服务", need: "为独居老人送餐、助浴。" });
@@ -236,62 +281,25 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await page.getByRole("radio", { name: /^不预留/ }).check();
     await fill(page, { kept_why: "按政策优先由社会组织承接" });
     await fill(page, { contact_name: "示例-周六", contact_phone: "010-5550100", contact_address: "东关路 1 号" });
-    cases.purchase = await submit(page);
+    await submit(page);
 
     await go(page, "/desk");
-    await decide(page, cases.election, "写明审计结果并公布", () => page.locator("#opinion").fill("审计没有发现问题。"));
+    await decide(page, election, "写明审计结果并公布", () => page.locator("#opinion").fill("审计没有发现问题。"));
+
+    await enter(page, await signedIn(noticesFor("东湖街道 胡明")[0]), "/");
+    await page.getByRole("heading", { name: "总览：东湖街道" }).waitFor();
+    await page.locator(".page-head").getByRole("link", { name: "在办 4" }).click();
+    await page.locator(".only-wide .ant-table-row", { hasText: election }).waitFor();
   });
 
-  step(
-    "gives the head of a community the tasks of both his posts on one desk, and records the post of each",
-    async (page) => {
-      const { active } = await play.ask(head, "GET", "/session");
-      const form = { term: 5, day: inDays(45), seats: 3 };
-      cases.party = (await play.ask(head, "POST", "/cases", { kind: "party", form })).number;
-      await taskOf(cases.party, "reply", "open");
-      await play.answer(street, cases.party, "reply", "agree", { form: { ...form, departments: ["LH-JW"] } });
-      const tasks = [
-        [
-          "party",
-          "recommend",
-          "社区党组织书记",
-          "提交联审",
-          () => fill(page, { people: "示例-丁、示例-戊、示例-己、示例-庚、" }),
-        ],
-        ["admission", "community-hearing", "社区主任", "同意"],
-        ["purchase", "voices", "社区主任", "需要这项服务"],
-        [
-          "election",
-          "committee",
-          "社区主任",
-          "公布选举委员会名单",
-          () => fill(page, { organisers: "示例-甲、示例-乙、示例-丙、" }),
-        ],
-      ];
-      await enter(page, head);
-      for (const [kind, , post] of tasks) {
-        await page.locator(".task", { hasText: cases[kind] }).getByText(post, { exact: true }).waitFor();
-      }
-      await page.getByRole("tab", { name: "待办 5" }).waitFor(); // with the roll of the vote
-      await both(page, "first-day-desk");
-      for (const [kind, stage, post, answer, complete] of tasks) {
-        await go(page, "/desk");
-        await decide(page, cases[kind], answer, complete);
-        await taskOf(cases[kind], stage, "done");
-        const events = await play.ask(head, "GET", `/cases/${cases[kind]}/events`);
-        assert.equal(events.findLast((e) => e.actor?.user === head).actor.role, roles[post], kind);
-      }
-      assert.equal((await play.ask(head, "GET", "/session")).active.id, active.id, "the post was switched");
-    },
-  );
+  step("takes the district's own list, and lets nobody use the address again", async (page) => {
+    await enter(page, await signedIn(noticesFor("准入办")[0]), "/lists");
+    await button(page, "导入新版清单").click(); // the admitted work is on a list already
+    await page.getByLabel("清单文件").setInputFiles(listTable);
+    await page.getByRole("button", { name: "确认差别，公布新版清单" }).click();
+    await told(page, "已公布清单");
 
-  step("shows the street's leader how the cases stand, and a number opens its list", async (page) => {
-    await enter(page, leader, "/");
-    await page.getByRole("heading", { name: "总览：东关街道" }).waitFor();
-    await both(page, "first-day-overview");
-    await page.locator(".page-head").getByRole("link", { name: "在办 5" }).click();
-    for (const number of Object.values(cases)) {
-      await page.locator(".only-wide .ant-table-row", { hasText: number }).waitFor();
-    }
+    await go(page, startAddress.replace(at.url, ""));
+    await page.getByText("本系统已经启用，这个网址不能再用。").waitFor();
   });
 });

@@ -70,7 +70,7 @@ picture("admission", "office.qian", admission, "现在等");
 picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
 picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
 picture("purchase", street, "/cases/XW-CG-2026-002", "现在等");
-picture("setup", "admin.shui", "/admin/setup", "空缺的岗位");
+picture("setup", "admin.shui", "/admin/setup?step=procedures", "选事项，补岗位");
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),
 );

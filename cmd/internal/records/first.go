@@ -22,7 +22,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// The first units and accounts of an installation come from the command line, by the rules of the API; afterwards the console makes them.
+// These commands make units and accounts by the rules of the API: for scripts, and when no administrator can sign in.
 
 // applyChange opens the store, runs f with the operating system's user as the audit log's actor, and prints the text that f returns.
 func (d *database) applyChange(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
@@ -65,7 +65,7 @@ func validateLikeAPI(in any) error {
 }
 
 func userAccountCommand(url string) *cobra.Command {
-	user := &cobra.Command{Use: "user", Short: "账号（首个管理员由此建立）"}
+	user := &cobra.Command{Use: "user", Short: "账号（没有管理员能登录时，由此补建）"}
 	d := database{known: url}
 	var unit, role string
 	add := d.addDatabaseFlags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),

@@ -2,6 +2,7 @@ package records
 
 import (
 	"bytes"
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/record"
 	"gongzhi/store"
 	"gongzhi/store/stores"
@@ -113,4 +115,19 @@ func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
 	require.False(t, unit().Disabled)
 	must("unit merge C D --yes")
 	require.True(t, unit().Disabled)
+}
+
+func TestMigrateCreatesAMissingFolder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	run := func(program string, args ...string) error {
+		root := &cobra.Command{Use: program, SilenceUsage: true, SilenceErrors: true}
+		root.AddCommand(Commands("")...)
+		root.SetArgs(args)
+		root.SetOut(io.Discard)
+		return root.ExecuteContext(t.Context())
+	}
+	require.ErrorContains(t, run("gongzhi-server", "migrate"), "打不开", "a cluster whose database has not been set")
+	require.ErrorContains(t, run("gongzhi", "rebuild"), "打不开")
+	require.NoError(t, run("gongzhi", "migrate", "--data", "new/data"))
+	require.FileExists(t, filepath.Join("new", "data", datadir.RecordFile))
 }

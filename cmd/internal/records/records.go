@@ -4,8 +4,10 @@ package records
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"time"
@@ -62,6 +64,20 @@ func (d *database) address() (string, error) {
 	return "sqlite:" + filepath.Join(dir, datadir.RecordFile), nil
 }
 
+// createFolder creates a missing data folder and says so, unless the database has an address. A cluster's program needs --data for
+// that: without it, the setting of its database has been forgotten.
+func (d *database) createFolder(c *cobra.Command) error {
+	forgotten := c.Root().Name() != "gongzhi" && !c.Flags().Changed("data")
+	if _, err := os.Stat(d.data); d.url+d.known != "" || forgotten || !errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err := os.MkdirAll(d.data, 0o700); err != nil {
+		return fmt.Errorf("数据目录 %s 建不了：%w", d.data, err)
+	}
+	fmt.Fprintf(c.OutOrStdout(), "已新建数据目录 %s\n", d.data)
+	return nil
+}
+
 // connect opens the database without checking its keys.
 func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 	url, err := d.address()
@@ -75,6 +91,9 @@ func migrateCommand(url string) *cobra.Command {
 	d := database{known: url}
 	return d.addDatabaseFlags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if err := d.createFolder(c); err != nil {
+				return err
+			}
 			url, err := d.address()
 			if err != nil {
 				return err

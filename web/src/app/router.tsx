@@ -16,6 +16,7 @@ const routes: RouteObject[] = [
     HydrateFallback: Starting,
     children: [
       { path: "/login", Component: LoginPage },
+      { path: "/start", lazy: () => import("../features/login/StartPage") },
       { path: "/login/sso", lazy: () => import("../features/login/SSOPage") },
       { path: "/login/workplace", lazy: () => import("../features/login/WorkplacePage") },
       { path: "/handbook/:page?", lazy: () => import("../features/handbook/HandbookPage") },

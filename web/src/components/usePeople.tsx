@@ -33,9 +33,9 @@ function toldApart(people: Person[]): Person[] {
 
 /**
  * Searches people by name, unit or post and returns the props for a select. `only` restricts them by post and unit level. The people of
- * the unit `near` come first.
+ * the unit `near` come first. Nothing is loaded unless `enabled`.
  */
-export function usePeople(only?: ActionOffer["needs"]["to"], near?: string) {
+export function usePeople(only?: Partial<ActionOffer["needs"]["to"]>, near?: string, enabled = true) {
   const [text, setText] = useState("");
   const post = only && { role: only.role, levels: only.levels };
   const { data: found, isFetching } = useQuery({
@@ -44,6 +44,7 @@ export function usePeople(only?: ActionOffer["needs"]["to"], near?: string) {
       data(api.GET("/api/v1/people", { params: { query: { ...(text && { text }), ...(near && { near }), ...post } } })),
     placeholderData: (old) => old,
     staleTime: 60_000,
+    enabled,
   });
   const field = {
     loading: isFetching,

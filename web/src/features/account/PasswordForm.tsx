@@ -25,17 +25,30 @@ export function PasswordForm({ onChanged, quiet }: { onChanged: () => void; quie
       <Form.Item name="old" label="现在的密码" rules={[{ required: true, message: "请填写现在的密码" }]}>
         <Input.Password autoComplete="current-password" maxLength={256} />
       </Form.Item>
+      <NewPasswordFields label="新密码" />
+      {change.error && <Alert type="warning" showIcon title={errorMessage(change.error)} className="account-alert" />}
+      <Button type={quiet ? "default" : "primary"} htmlType="submit" loading={change.isPending}>
+        修改密码
+      </Button>
+    </Form>
+  );
+}
+
+/** The fields `new` and `again` of a form: a password that the user chooses, and its repetition. */
+export function NewPasswordFields({ label }: { label: string }) {
+  return (
+    <>
       <Form.Item
         name="new"
-        label="新密码"
+        label={label}
         extra="至少 12 位，大写字母、小写字母、数字、符号要有三种。"
-        rules={[{ required: true, message: "请填写新密码" }]}
+        rules={[{ required: true, message: `请填写${label}` }]}
       >
         <Input.Password autoComplete="new-password" maxLength={256} />
       </Form.Item>
       <Form.Item
         name="again"
-        label="再填一次新密码"
+        label={`再填一次${label}`}
         dependencies={["new"]}
         rules={[
           { required: true, message: "请再填一次" },
@@ -43,16 +56,12 @@ export function PasswordForm({ onChanged, quiet }: { onChanged: () => void; quie
             validator: (_, v) =>
               !v || v === getFieldValue("new")
                 ? Promise.resolve()
-                : Promise.reject(new Error("两次填写的新密码不一样")),
+                : Promise.reject(new Error(`两次填写的${label}不一样`)),
           }),
         ]}
       >
         <Input.Password autoComplete="new-password" maxLength={256} />
       </Form.Item>
-      {change.error && <Alert type="warning" showIcon title={errorMessage(change.error)} className="account-alert" />}
-      <Button type={quiet ? "default" : "primary"} htmlType="submit" loading={change.isPending}>
-        修改密码
-      </Button>
-    </Form>
+    </>
   );
 }

@@ -12,9 +12,9 @@ import { ChannelSection } from "./ChannelSection";
 import { ConnectionSection } from "./ConnectionSection";
 import { PostTypeSection } from "./PostTypeSection";
 import { RuleSection } from "./RuleSection";
-import { SetupSection } from "./SetupSection";
 import { SignInSection } from "./SignInSection";
 import { StaffSection } from "./StaffSection";
+import { SetupSection } from "./setup/SetupSection";
 import { UnitSection } from "./UnitSection";
 import { UserSection } from "./UserSection";
 import "./admin.css";
@@ -29,7 +29,7 @@ interface Section {
 }
 
 const sections: Section[] = [
-  { key: "setup", title: "开始使用", help: "补齐这里列出的设置和岗位，本区就可以办事了。", Body: SetupSection },
+  { key: "setup", title: "开始使用", help: "做完这四步，本区就可以办第一件事。", Body: SetupSection },
   { key: "users", title: "账号与岗位", help: "点姓名任职、改联系方式、重置密码或者停用。", Body: UserSection },
   { key: "staff", title: "批量导入", help: "先预演，您确认以前什么都不保存。", Body: StaffSection },
   { key: "posts", title: "岗位设置", help: "按本区的叫法设岗位，再选它承担哪些职责。", Body: PostTypeSection },

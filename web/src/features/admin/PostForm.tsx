@@ -8,11 +8,9 @@ import { useToday } from "../../app/now";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useUnits } from "../../components/useUnits";
 import { dayFormats } from "../../lib/dates";
-import { AccountSelect } from "./AccountSelect";
-import { type CustomPost, dutyNames, levelNames, usePostTypes } from "./postTypes";
+import { dutyNames, levelNames, usePostTypes } from "./postTypes";
 
 interface Values {
-  user?: string;
   unit: string;
   /** A built-in role, or the id of a custom post. */
   role: string;
@@ -20,32 +18,22 @@ interface Values {
   to?: Dayjs;
 }
 
-interface Props {
-  /** Without it the form asks whom to appoint. */
-  user?: string;
-  initial?: { unit?: string; role?: string };
-  onDone: () => void;
-}
-
 /** Gives a post for a term. */
-export function PostForm({ user, initial, onDone }: Props) {
+export function PostForm({ user, onDone }: { user: string; onDone: () => void }) {
   const [form] = Form.useForm<Values>();
   const today = useToday();
   const types = usePostTypes();
   const { built_in: builtIn = [], custom = [] } = types.data ?? {};
-  // A list of vacancies names a custom post by its role, which another district's post may have too.
-  const keyOf = (c: CustomPost) =>
-    c.role && c.role === initial?.role && custom.find((o) => o.role === c.role) === c ? c.role : c.id;
-  const customOf = (key: string) => custom.find((c) => keyOf(c) === key);
+  const customOf = (key: string) => custom.find((c) => c.id === key);
   const { message } = App.useApp();
   const create = useMutation({
     mutationFn: (v: Values) =>
       api.POST("/api/v1/posts", {
         params: { header: once() },
         body: {
-          user: user ?? v.user ?? "",
+          user,
           unit: v.unit,
-          ...(customOf(v.role) ? { custom: customOf(v.role)?.id } : { role: v.role }),
+          ...(customOf(v.role) ? { custom: v.role } : { role: v.role }),
           from: v.from.format("YYYY-MM-DD"),
           ...(v.to ? { to: v.to.format("YYYY-MM-DD") } : {}),
         },
@@ -66,7 +54,7 @@ export function PostForm({ user, initial, onDone }: Props) {
   const duties = builtIn.filter((b) => (own ? own.duties.includes(b.role) : b.role === role));
   const misplaced = unit && duties.find((b) => b.level && b.level !== unit.level);
   const groups = [
-    { label: "自设岗位", options: custom.map((c) => ({ value: keyOf(c), label: c.title })) },
+    { label: "自设岗位", options: custom.map((c) => ({ value: c.id, label: c.title })) },
     { label: "内置岗位", options: builtIn.map((b) => ({ value: b.role, label: b.name })) },
   ];
   const hint = own ? `职责：${dutyNames(own.duties, builtIn)}` : duties[0]?.does;
@@ -75,14 +63,9 @@ export function PostForm({ user, initial, onDone }: Props) {
       form={form}
       layout="vertical"
       className="post-form"
-      initialValues={{ from: dayjs(today), ...initial }}
+      initialValues={{ from: dayjs(today) }}
       onFinish={(v) => create.mutate(v)}
     >
-      {!user && (
-        <Form.Item name="user" label="谁" rules={[{ required: true, message: "请选择人员" }]}>
-          <AccountSelect />
-        </Form.Item>
-      )}
       <Form.Item name="unit" label="单位" rules={[{ required: true, message: "请选择单位" }]}>
         <UnitSelect label="单位" width="100%" forNew />
       </Form.Item>

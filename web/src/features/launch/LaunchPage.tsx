@@ -36,9 +36,15 @@ export function Component() {
         />
       </div>
       {!search && <DraftList />}
-      <Loaded query={query}>{(cards) => <Catalogue cards={cards} search={search} />}</Loaded>
+      <Loaded query={query}>{(cards) => <Catalogue cards={cards.map(closeIfUnused)} search={search} />}</Loaded>
     </div>
   );
+}
+
+/** A procedure that the district has switched off is not offered. Its form still opens from a draft or a running case. */
+function closeIfUnused(card: ProcedureCard): ProcedureCard {
+  const why = "本区还没有开通。要用的，请系统管理员在「开始使用」里开通。";
+  return card.unused ? { ...card, may_start: false, why_not: why } : card;
 }
 
 function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }) {
@@ -66,7 +72,10 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
           {search ? (
             <EmptyState title={`您能发起的事项里没有「${search}」`} hint="请换一个词，或者清空搜索看全部事项。" />
           ) : (
-            <EmptyState title="您的岗位没有可以发起的事项" hint="需要发起的，请系统管理员为您任命相应的岗位。" />
+            <EmptyState
+              title="您的岗位没有可以发起的事项"
+              hint="需要发起的，请系统管理员开通事项，或者为您任命相应的岗位。"
+            />
           )}
         </div>
       )}

@@ -9,7 +9,9 @@ import type { DemoAccount } from "../../api/types";
 import { expired } from "../../app/session";
 import { notifyOtherTabs, onOtherTab } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
+import { withBase } from "../../lib/base";
 import { hasOpinionDraft } from "../act/opinionDraft";
+import { useFounding, useNotice } from "./api";
 import { DemoAccountList } from "./DemoAccountList";
 import { SSOButton } from "./SSOButton";
 import { WorkplaceEntry } from "./WorkplaceEntry";
@@ -32,6 +34,7 @@ export function LoginPage() {
   const next = safeNext(search.get("next"));
 
   const notice = useNotice();
+  const founding = useFounding();
   const signIn = useMutation({
     mutationFn: (credentials: Credentials) =>
       data(
@@ -90,6 +93,11 @@ export function LoginPage() {
             {hasOpinionDraft() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
           </p>
         )}
+        {founding.data?.open && (
+          <p className="login-expired" role="status">
+            本系统还没有账号。请先<a href={withBase("/start")}>建立本区和第一个管理员</a>。
+          </p>
+        )}
         <WorkplaceEntry next={next} />
         <SSOButton next={next} notice={notice.data?.version ?? 0} />
         <Form form={form} layout="vertical" requiredMark={false} onFinish={(v) => signIn.mutate(v)}>
@@ -113,15 +121,6 @@ export function LoginPage() {
       {demo.data && demo.data.length > 0 && <DemoAccountList accounts={demo.data} busy={busy} onPick={pick} />}
     </main>
   );
-}
-
-/** What becomes of the data of whoever signs in. */
-function useNotice() {
-  return useQuery({
-    queryKey: ["sign-in-notice"],
-    staleTime: Number.POSITIVE_INFINITY,
-    queryFn: () => data(api.GET("/api/v1/session/notice")),
-  });
 }
 
 /** The demonstration's accounts; outside of a demonstration there are none. */

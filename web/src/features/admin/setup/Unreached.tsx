@@ -1,5 +1,6 @@
 import { Link } from "react-router";
-import type { Setup } from "./postTypes";
+import type { Setup } from "../postTypes";
+import "../setup.css";
 
 type People = NonNullable<Setup["items"][number]["unreached"]>;
 

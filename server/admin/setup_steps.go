@@ -1,0 +1,102 @@
+package admin
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// SetupStep is one of the four steps with which a district starts. No step blocks another, or a filing.
+type SetupStep struct {
+	Key   string `json:"key" enum:"staff,procedures,rules,people"`
+	Title string `json:"title"`
+	Done  bool   `json:"done"`
+	Text  string `json:"text" doc:"what has been done, or what there is to do"`
+}
+
+// item returns the item with a key, or the zero value.
+func (v Setup) item(key string) SetupItem {
+	for _, item := range v.Items {
+		if item.Key == key {
+			return item
+		}
+	}
+	return SetupItem{}
+}
+
+// staffStep is done once there are communities, and people who work on cases.
+func staffStep(v Setup, roster *vacancy.Roster, users []record.User) SetupStep {
+	step := SetupStep{Key: "staff", Title: "导入单位和人员", Text: "用现成的人员表，一次建齐部门、街道、社区和账号。"}
+	if v.item("units").State != setupMissing && v.item("accounts").State != setupMissing {
+		step.Done = true
+		step.Text = fmt.Sprintf("已有 %s，共 %d 人。", countUnits(roster), len(users))
+	}
+	return step
+}
+
+// proceduresStep is done once the district has chosen its procedures, and somebody holds each of their posts. It also names the posts
+// that are vacant only in some units, as is normal between two elections.
+func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup) SetupStep {
+	step := SetupStep{Key: "procedures", Title: "选事项，补岗位", Text: "先办哪些事？其余的随时可以开通。"}
+	if setup.Unconfirmed {
+		return step
+	}
+	step.Done, step.Text = true, "已开通："+describeGroupsInUse(setup)+"。"
+	var vacant []string
+	for _, need := range v.Posts {
+		if need.Missing() {
+			vacant = append(vacant, need.RoleName)
+			step.Done = step.Done && roster.Held(need.Role)
+		}
+	}
+	switch {
+	case len(vacant) > 3:
+		step.Text += fmt.Sprintf("%s等 %d 种岗位有空缺。", strings.Join(vacant[:3], "、"), len(vacant))
+	case len(vacant) > 0:
+		step.Text += strings.Join(vacant, "、") + "有空缺。"
+	}
+	return step
+}
+
+// rulesStep is done once the district has rules of its own or has accepted the defaults, unless this year's holidays are missing.
+func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
+	step := SetupStep{Key: "rules", Title: "核对本地规定", Text: "选省份，核对期限和限额。不改也可以先办起来。"}
+	switch rules, calendar := v.item("rules"), v.item("calendar"); {
+	case calendar.State == setupMissing:
+		step.Text = calendar.Text
+	case rules.State == setupDone:
+		step.Done, step.Text = true, rules.Text
+	case setup.RulesChecked:
+		step.Done, step.Text = true, "先按国家规定和平台的默认值办。"
+	}
+	return step
+}
+
+// peopleStep is done once somebody who works on cases has a password of their own. Until then it names who can file the first case of
+// catalog.
+func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) SetupStep {
+	step := SetupStep{Key: "people", Title: "通知大家登录", Text: "把网址、账号和初始密码交给本人。"}
+	step.Done = slices.ContainsFunc(users, func(u record.User) bool { return !u.PasswordGiven && worksOnCases(u) })
+	switch {
+	case step.Done && len(v.Unclaimed) > 0:
+		step.Text = fmt.Sprintf("已经有人登录，还有 %d 人没有改掉初始密码。", len(v.Unclaimed))
+	case step.Done:
+		step.Text = "办事的人已经可以登录。"
+	case len(catalog) > 0:
+		first := catalog[0]
+		if i := slices.IndexFunc(users, func(u record.User) bool { return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator)) }); i >= 0 {
+			step.Text += fmt.Sprintf("%s（如%s）登录以后，就可以发起%s。", first.Initiator.Title(), users[i].Name, first.Name)
+		}
+	}
+	return step
+}
+
+// worksOnCases reports whether u has a post other than the three separated ones.
+func worksOnCases(u record.User) bool {
+	return slices.ContainsFunc(u.Posts, func(p record.Post) bool { return !slices.Contains(procedure.SeparatedRoles(), p.Role) })
+}

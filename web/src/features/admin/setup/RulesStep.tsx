@@ -1,0 +1,26 @@
+import { Alert, Button } from "antd";
+import { errorMessage } from "../../../api/errors";
+import { type StepProps, useChangeSetup } from "./api";
+import { Items, itemsOf } from "./Items";
+
+/** The rules, the calendar and the task list. Cases can start with all three as they are. */
+export function RulesStep({ setup, onNext }: StepProps) {
+  const change = useChangeSetup(setup.district);
+  const admits = setup.groups.some((group) => group.key === "admission" && group.in_use);
+  return (
+    <>
+      <Items items={itemsOf(setup, "rules", "calendar", "list").filter((item) => admits || item.key !== "list")} />
+      {change.error && <Alert type="warning" showIcon title={errorMessage(change.error)} />}
+      <div className="row">
+        <Button
+          type="primary"
+          loading={change.isPending}
+          onClick={() => change.mutate({ rules_checked: true }, { onSuccess: onNext })}
+        >
+          先这样办，继续
+        </Button>
+        <span className="muted">以后改了，只用于此后发起的办件</span>
+      </div>
+    </>
+  );
+}

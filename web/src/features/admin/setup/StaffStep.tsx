@@ -1,0 +1,27 @@
+import { Link } from "react-router";
+import { StaffSection } from "../StaffSection";
+import type { StepProps } from "./api";
+import { Items, itemsOf } from "./Items";
+
+/** The first import of the staff table, and afterwards what it has made. */
+export function StaffStep({ setup }: StepProps) {
+  const items = itemsOf(setup, "units", "accounts");
+  if (items.some((item) => item.state === "missing")) {
+    return (
+      <>
+        <StaffSection />
+        <p className="muted">
+          没有表的，可以逐个<Link to="/admin/units">新建单位</Link>、<Link to="/admin/users">新建账号</Link>。
+        </p>
+      </>
+    );
+  }
+  return (
+    <>
+      <Items items={items} />
+      <p>
+        <Link to="/admin/staff">再导入一张表</Link>
+      </p>
+    </>
+  );
+}

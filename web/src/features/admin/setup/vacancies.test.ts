@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import type { PostNeed } from "../postTypes";
+import { vacanciesOf } from "./vacancies";
+
+function need(role: string, more: Partial<PostNeed> = {}): PostNeed {
+  return { role, role_name: role, for: [], filled: false, text: "", vacant: [], ...more };
+}
+
+it("asks for each unit that lacks a post, and for the officers last", () => {
+  const units = [
+    { code: "A", name: "东湖街道" },
+    { code: "B", name: "西岭街道" },
+  ];
+  const posts = [
+    need("operator"),
+    need("admission.office", { filled: true }),
+    need("election.committee", { later: true }),
+    need("street.office", { vacant: [{ parent: "青岚区", units }] }),
+    need("supervision"),
+  ];
+  const seats = vacanciesOf({ posts, vacant_officers: ["operator", "auditor"] }, []).flatMap((v) => v.seats);
+  expect(seats.map((s) => s.key)).toEqual(["street.office A", "street.office B", "supervision", "operator", "auditor"]);
+});

@@ -1,0 +1,34 @@
+import type { BuiltInPost, Setup } from "../postTypes";
+
+/** A place to fill. Without a unit the post is given in the unit of whoever is chosen. */
+export interface Seat {
+  key: string;
+  role: string;
+  unit?: { code: string; name: string };
+}
+
+/** A vacant post with its places: one for the district, or one for each unit that lacks it. */
+export interface Vacancy {
+  name: string;
+  /** What the post does, or where it is vacant. */
+  hint: string;
+  seats: Seat[];
+}
+
+/**
+ * Lists the vacant posts in the order in which they are filled. Operator and auditor come last: once both are appointed, some of the
+ * others need a second person's approval.
+ */
+export function vacanciesOf(setup: Pick<Setup, "posts" | "vacant_officers">, builtIn: BuiltInPost[]): Vacancy[] {
+  const forDistrict = (role: string, name?: string): Vacancy => {
+    const post = builtIn.find((p) => p.role === role);
+    return { name: name ?? post?.name ?? "", hint: post?.does ?? "", seats: [{ key: role, role }] };
+  };
+  const needed = setup.posts
+    .filter(({ filled, later, role }) => !filled && !later && !setup.vacant_officers.includes(role))
+    .map(({ role, role_name, text, vacant }) => {
+      const seats = vacant.flatMap((group) => group.units).map((unit) => ({ key: `${role} ${unit.code}`, role, unit }));
+      return seats.length > 0 ? { name: role_name, hint: text, seats } : forDistrict(role, role_name);
+    });
+  return [...needed, ...setup.vacant_officers.map((role) => forDistrict(role))];
+}

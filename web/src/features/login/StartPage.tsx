@@ -1,0 +1,169 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, Button, Form, Input } from "antd";
+import { Link, useLocation, useNavigate } from "react-router";
+import { api, data } from "../../api/client";
+import { ApiError, errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import { HandbookLink } from "../../components/HandbookLink";
+import { Loaded } from "../../components/Loaded";
+import { NewPasswordFields } from "../account/PasswordForm";
+import { useFounding, useNotice } from "./api";
+import { suggestCode } from "./initials";
+import "./login.css";
+
+interface Values {
+  secret?: string;
+  district?: string;
+  code?: string;
+  name: string;
+  login: string;
+  new: string;
+}
+
+/** The one-time page on which the district and its first administrator are created. */
+export function Component() {
+  const founding = useFounding();
+  return (
+    <main className="login">
+      <section className="login-card start-card stack" aria-labelledby="start-title">
+        <h1 id="start-title">启用共治</h1>
+        <Loaded query={founding}>
+          {({ open, insecure, has_units }) => {
+            if (!open) {
+              return (
+                <p>
+                  本系统已经启用，这个网址不能再用。请<Link to="/login">用账号登录</Link>。
+                </p>
+              );
+            }
+            return insecure ? <Insecure /> : <FoundingForm hasUnits={Boolean(has_units)} />;
+          }}
+        </Loaded>
+      </section>
+    </main>
+  );
+}
+
+function Insecure() {
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title="当前连接未加密，不能设置密码"
+      description={
+        <>
+          请在服务器上用 127.0.0.1 打开这个网址，或者请运维人员先配好
+          <HandbookLink page="install#前面的代理">带 TLS 的代理</HandbookLink>，再用 https:// 开头的地址打开。
+        </>
+      }
+    />
+  );
+}
+
+function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
+  const [form] = Form.useForm<Values>();
+  const client = useQueryClient();
+  const navigate = useNavigate();
+  const secret = useLocation().hash.slice(1);
+  const notice = useNotice().data;
+  const found = useMutation({
+    mutationFn: async (v: Values) => {
+      const login = v.login.trim().toLowerCase();
+      await api.POST("/api/v1/founding", {
+        body: {
+          secret: v.secret ?? secret,
+          ...(v.district && v.code && { district: { name: v.district, code: v.code } }),
+          user: { id: login, name: v.name, password: v.new },
+        },
+      });
+      return data(api.POST("/api/v1/session", { body: { login, password: v.new, notice: notice?.version } }));
+    },
+    onSuccess: (me) => {
+      client.clear();
+      client.setQueryData(keys.me, me);
+      navigate("/admin/setup", { replace: true });
+    },
+    onError: (error) => {
+      if (error instanceof ApiError && error.code === "founding.secret") {
+        navigate("/start", { replace: true }); // without the wrong secret, so that the form asks for it
+      }
+      return client.invalidateQueries(); // the account may exist by now
+    },
+  });
+  const deriveCode = ({ district }: Partial<Values>) => {
+    if (district !== undefined) {
+      form.setFields([{ name: "code", value: suggestCode(district), errors: [] }]);
+    }
+  };
+  return (
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      onValuesChange={deriveCode}
+      onFinish={(v) => found.mutate(v)}
+    >
+      {!secret && (
+        <Form.Item
+          name="secret"
+          label="启用码"
+          extra={
+            <>
+              程序启动时印出的网址里，# 后面的部分。
+              <HandbookLink page="accounts#第一个管理员">在哪里找</HandbookLink>
+            </>
+          }
+          rules={[{ required: true, message: "请填写启用码" }]}
+        >
+          <Input autoComplete="off" maxLength={100} />
+        </Form.Item>
+      )}
+      {!hasUnits && (
+        <div className="start-pair">
+          <Form.Item
+            name="district"
+            label="区的名称"
+            extra="一个街道单独用的，写街道"
+            rules={[{ required: true, whitespace: true, message: "请填写名称" }]}
+          >
+            <Input autoFocus maxLength={80} placeholder="如：青岚区" />
+          </Form.Item>
+          <Form.Item
+            name="code"
+            label="办件编号的开头"
+            extra="以后不能改"
+            rules={[{ required: true, pattern: /^[A-Za-z0-9]+$/, message: "请填写字母或数字" }]}
+          >
+            <Input maxLength={8} placeholder="如：QL" />
+          </Form.Item>
+        </div>
+      )}
+      <div className="start-pair">
+        <Form.Item
+          name="name"
+          label="您的姓名"
+          extra="您是第一个系统管理员"
+          rules={[{ required: true, whitespace: true, message: "请填写姓名" }]}
+        >
+          <Input autoComplete="name" maxLength={50} />
+        </Form.Item>
+        <Form.Item
+          name="login"
+          label="账号"
+          extra="手机号或者姓名的拼音"
+          rules={[{ required: true, pattern: /^\s*[a-z0-9][a-z0-9._-]+\s*$/i, message: "请填写至少两位字母或数字" }]}
+        >
+          <Input autoComplete="username" maxLength={64} />
+        </Form.Item>
+      </div>
+      <NewPasswordFields label="密码" />
+      <p className="login-error" role="alert">
+        {found.error ? errorMessage(found.error) : ""}
+      </p>
+      <Button type="primary" htmlType="submit" size="large" block loading={found.isPending}>
+        建立并登录
+      </Button>
+      {notice && <p className="muted login-note">{notice.text}</p>}
+    </Form>
+  );
+}

@@ -26,6 +26,7 @@ for (const size of ["wide", "phone"]) {
       await findings.getByText("清册公示").waitFor();
       assert.equal(await page.getByLabel("联名业主人数").count(), 0, "asked although nobody has signed together");
       await choose(page, page.locator("#f_proposer"), "业主联名");
+      await findings.getByText(/还有 \d+ 处没有填/).click();
       await findings.getByText("业主联名提议，请填写联名业主人数，须大于零。").waitFor();
       for (const [field, text] of [
         ["heads", "17"],

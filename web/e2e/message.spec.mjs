@@ -70,6 +70,7 @@ test("on a phone a task is handed to a colleague who is searched for", () =>
   visit("phone", async (page) => {
     const number = await play.accepted();
     await follow(page, "jd01.jin", number);
+    await page.getByText("交给别人").click();
     await page.getByRole("button", { name: /^转办/ }).click();
     await page.locator("#target").fill("望潮");
     await page.locator(".choices fieldset", { hasText: "人员" }).locator(".choice", { hasText: "魏" }).first().click();

@@ -56,6 +56,7 @@ describe("运行监控", () => {
     await enter(page, "ops.bai", "/ops");
     await page.getByRole("button", { name: "立即检测" }).click();
     await item(page, late).waitFor();
+    await page.locator(".ant-btn-loading").waitFor({ state: "detached" });
     await both(page, "ops");
     await page.getByRole("button", { name: /^超期未办/ }).click();
     await page.waitForURL("**/ops?kind=overdue");

@@ -36,6 +36,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/systems", "systems"],
   ["/account/notify", "notifications#设置自己的通知"],
   ["/account", "accounts#我的账号"],
+  ["/start", "guide-setup"],
   ["/admin", "guide-setup"],
   ["/admin/setup", "guide-setup"],
   ["/admin/users", "accounts"],

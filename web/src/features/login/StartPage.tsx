@@ -6,7 +6,7 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { HandbookLink } from "../../components/HandbookLink";
 import { Loaded } from "../../components/Loaded";
-import { NewPasswordFields } from "../account/PasswordForm";
+import { NewPasswordFields } from "../../components/NewPasswordFields";
 import { useFounding, useNotice } from "./api";
 import { suggestCode } from "./initials";
 import "./login.css";

@@ -43,8 +43,11 @@ var synonyms = []synonym{
 	{procedure.Department, procedure.JointMeeting, whole(`联席会议召集人`)},
 }
 
-// findSynonym returns the built-in post that a folded title usually means at a level.
+// findSynonym returns the built-in post that a folded title usually means at a level. A title that is not held now means none.
 func findSynonym(title string, level procedure.Level) (procedure.Role, bool) {
+	if notHeld.MatchString(title) {
+		return "", false
+	}
 	for _, s := range synonyms {
 		if s.level == level && s.pattern.MatchString(title) {
 			return s.role, true
@@ -57,14 +60,15 @@ var (
 	districtLeader = whole(`区?(政府)?(常务)?副?[区县]长|[区县]委(副?书记|常委)|[区县]领导`)
 	unitLeader     = regexp.MustCompile(`(书记|主任|局长|部长|镇长|乡长|领导)$`)
 	clerk          = regexp.MustCompile(`副主任|副书记|工作者|工作人员|社工|干事|专干|科员|办事员|文书|委员|科长|股长|所长|助理`)
-	formerHolder   = regexp.MustCompile(`^[原前]|退休|离任|免职`)
+	// notHeld matches the title of a former or a future holder.
+	notHeld = regexp.MustCompile(`^[原前]|退休|[离卸曾拟]任|免职|[上往历]届|候选`)
 )
 
 // guessDuty returns the duty of a new custom post for a folded title that names no built-in post. Such a post never decides a case: it
 // only reads, only drafts, or has no duty ("").
 func guessDuty(title string, level procedure.Level) procedure.Role {
 	switch {
-	case formerHolder.MatchString(title):
+	case notHeld.MatchString(title):
 		return ""
 	case level != procedure.Community && districtLeader.MatchString(title):
 		return procedure.DistrictReader
@@ -82,12 +86,17 @@ var (
 	concurrent = regexp.MustCompile(`[(（]兼[)）]|[(（]?兼任?([^职])|[/／+＋]|(书记|主任|委员|局长|部长)\s+`)
 	// afterSecretary separates 书记主任, which is written without a mark.
 	afterSecretary = regexp.MustCompile(`(书记)((?:社区|村)?(?:居委会?|村委会?|办事处)?副?主任)`)
+	// qualifier stands before or behind several titles, and says of them all that they are not held now.
+	qualifier = regexp.MustCompile(`^(原任?|[前曾拟]任|上届)|[(（]已?(退休|[离卸拟]任|免职)[)）]$`)
 	// noTitle stands in a column of titles and names no post.
 	noTitle = whole(`(中共|预备|中共预备)?党员|群众|无|(共青)?团员`)
 )
 
-// splitConcurrent returns the titles in one entry of a cell, without those that name no post.
+// splitConcurrent returns the titles in one entry of a cell, without those that name no post. An entry with a qualifier stays whole.
 func splitConcurrent(entry string) (titles []string) {
+	if qualifier.MatchString(entry) {
+		return []string{entry}
+	}
 	if bothPosts.ReplaceAllString(entry, "") == "" {
 		return []string{"书记", "主任"}
 	}

@@ -80,7 +80,7 @@ func (r *reader) splitTitles(row *placedRow) (titles []string) {
 }
 
 // headOrDeputy is a title that depends on the office: the 主任 of 党政办 does not head the street.
-var headOrDeputy = whole(`副?(主任|书记|负责人|科长|所长|股长|部长|主席|站长|队长)`)
+var headOrDeputy = whole(`副?(主任|书记|(主要|单位)?负责人|科长|所长|股长|部长|主席|站长|队长)`)
 
 // governmentOffice is the unitKey of the department whose head is the post procedure.GovernmentOffice.
 var governmentOffice = regexp.MustCompile(`^县?政府办$`)

@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -17,6 +16,10 @@ var (
 	higherUnits = regexp.MustCompile(`^.*(街道|..[区县镇])(..)`)
 	// communityHeading is the heading of a column whose names may lack the word 社区.
 	communityHeading = regexp.MustCompile(`^(所属|所在)?(社区|居委会|村居|村社区?)(名称)?$`)
+	// thisCommunity is how such a column names the table's own community.
+	thisCommunity = regexp.MustCompile(`^[本我该]社区$`)
+	// namePrefix makes another community's name of one: 东新华 beside 新华.
+	namePrefix = regexp.MustCompile(`[东西南北中新老上下前后大小]$`)
 	// elsewhereHeading is the heading of a column that may rightly name another community.
 	elsewhereHeading = regexp.MustCompile(`户籍|户口|籍贯|原|工作|服务|迁|备注`)
 )
@@ -32,6 +35,28 @@ func namedCommunities(text string) (names []string) {
 		}
 	}
 	return names
+}
+
+// communitiesInCell returns the communities that a cell under a communityHeading names. There 其他社区 and 建外社区 are names too.
+func communitiesInCell(text string) []string {
+	text = removeSpaces(text)
+	if names := namedCommunities(text); names != nil {
+		return names
+	}
+	name, hasEnding := strings.CutSuffix(text, "社区")
+	switch {
+	case !strings.ContainsFunc(name, isHan), thisCommunity.MatchString(text):
+		return nil
+	case hasEnding:
+		return []string{name}
+	}
+	return namedCommunities(text + "社区")
+}
+
+// isSameCommunity reports whether a name that a text has, possibly behind other words, is own. Both lack the word 社区.
+func isSameCommunity(name, own string) bool {
+	before, found := strings.CutSuffix(strings.TrimSuffix(name, "村"), strings.TrimSuffix(own, "村"))
+	return found && !namePrefix.MatchString(before)
 }
 
 // communityColumns returns the block's columns of the sheet that say to which community a row belongs.
@@ -52,9 +77,10 @@ func (f *finder) communityColumns(b *block) (columns []int) {
 func (b *block) communitiesOf(r record, columns []int, ofSheet []string) (names []string) {
 	for _, at := range columns {
 		text := cellAt(r.cells, at).Text
-		names = namedCommunities(text)
-		if names == nil && communityHeading.MatchString(b.head(at).key()) && strings.ContainsFunc(text, isHan) {
-			names = namedCommunities(text + "社区")
+		if communityHeading.MatchString(b.head(at).key()) {
+			names = communitiesInCell(text)
+		} else {
+			names = namedCommunities(text)
 		}
 		if names != nil {
 			return names
@@ -74,7 +100,10 @@ func (f *finder) askCommunities(all []*block) {
 	if f.spec.Community == "" {
 		return
 	}
-	own := cmp.Or(append(namedCommunities(f.spec.Community), strings.TrimSuffix(f.spec.Community, "社区"))...)
+	own := strings.TrimSuffix(f.spec.Community, "社区")
+	if names := namedCommunities(f.spec.Community); names != nil {
+		own = names[0]
+	}
 	others := map[*block]map[int]string{} // by row number
 	for _, b := range all {
 		others[b] = map[int]string{}
@@ -86,7 +115,7 @@ func (f *finder) askCommunities(all []*block) {
 		}
 		for _, r := range b.records {
 			names := b.communitiesOf(r, columns, ofSheet)
-			if i := slices.IndexFunc(names, func(name string) bool { return !strings.HasSuffix(name, own) }); i >= 0 {
+			if i := slices.IndexFunc(names, func(name string) bool { return !isSameCommunity(name, own) }); i >= 0 {
 				others[b][r.number] = names[i] + "社区"
 			}
 		}

@@ -52,13 +52,14 @@ func (t *Table) correctCells(sheets []sheet) {
 			continue
 		}
 		if at, _, ok := parseCellName(parts[5] + "1"); ok && at < t.spec.Limits.Columns {
-			t.correctCell(rows[i:], n, at, Cell{Text: trimValue(text)})
+			t.correctCell(rows[i:], n, at, parts[4], Cell{Text: trimValue(text)})
 		}
 	}
 }
 
 // correctCell puts c into the column at of the first of rows, and of the rows that are merged with it there and have no correction.
-func (t *Table) correctCell(rows []line, sheet, at int, c Cell) {
+// block is the last part of their IDs.
+func (t *Table) correctCell(rows []line, sheet, at int, block string, c Cell) {
 	first := &rows[0]
 	old := cellAt(first.cells, at)
 	first.cells = append(first.cells, make([]Cell, max(at+1-len(first.cells), 0))...)
@@ -69,7 +70,7 @@ func (t *Table) correctCell(rows []line, sheet, at int, c Cell) {
 	c.Joined = c.Text != ""
 	for i := 1; i < len(rows); i++ {
 		l := &rows[i]
-		if _, corrected := t.Answers[l.lineID(sheet)+":0:"+columnName(at)]; corrected {
+		if _, corrected := t.Answers[l.lineID(sheet)+":"+block+":"+columnName(at)]; corrected {
 			continue
 		}
 		if below := cellAt(l.cells, at); !below.Joined || below.Text != old.Text {

@@ -80,7 +80,7 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 		return err
 	}
 	var report lists.Report
-	err = f.readWithAnswers(func(answers map[string]string) (_ table.Summary, err error) {
+	err = f.readWithAnswers(out, func(answers map[string]string) (_ table.Summary, err error) {
 		report, err = lists.Read(f.name, f.content, current.Items, answers)
 		return report.Summary, err
 	})

@@ -77,7 +77,7 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 		return none, err
 	}
 	var r staff.Report
-	err = f.readWithAnswers(func(answers map[string]string) (_ table.Summary, err error) {
+	err = f.readWithAnswers(out, func(answers map[string]string) (_ table.Summary, err error) {
 		r, err = staff.Read(f.name, f.content, answers, known)
 		return r.Summary, err
 	})

@@ -23,9 +23,9 @@ type tableFile struct {
 const assumptionKey = "a"
 
 // readWithAnswers calls the table parser once repeatedly, adding the answers from f.answers to its questions, until no answer is new.
-// A file without questions needs no answers. Otherwise a surplus answer is refused, because the others may then belong to other
+// If it uses no answer, it says so on out. Otherwise a surplus answer is refused, because the others may then belong to other
 // questions too.
-func (f tableFile) readWithAnswers(once func(answers map[string]string) (table.Summary, error)) error {
+func (f tableFile) readWithAnswers(out io.Writer, once func(answers map[string]string) (table.Summary, error)) error {
 	answers, used := map[string]string{}, map[string]bool{}
 	for {
 		s, err := once(answers)
@@ -41,12 +41,15 @@ func (f tableFile) readWithAnswers(once func(answers map[string]string) (table.S
 				return err
 			}
 		}
-		if len(used) > before {
+		switch {
+		case len(used) > before:
 			continue
-		}
-		if len(used) > 0 && len(used) < len(f.answers) && open == 0 {
+		case open > 0 || len(used) == len(f.answers):
+			return nil
+		case len(used) > 0:
 			return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(f.answers), len(used))
 		}
+		fmt.Fprintln(out, "--answer 没有用上：这张表没有这几问。下面可以不答的各问按默认的一项，请核对。")
 		return nil
 	}
 }

@@ -1,6 +1,7 @@
 package records
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,7 +23,8 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 		"a surplus answer":        {asks: true, given: map[string]int{"1": 1, "2": 2}, refusal: "只用到 1 问"},
 	} {
 		var got map[string]string
-		err := tableFile{answers: c.given}.readWithAnswers(func(answers map[string]string) (table.Summary, error) {
+		var said strings.Builder
+		err := tableFile{answers: c.given}.readWithAnswers(&said, func(answers map[string]string) (table.Summary, error) {
 			got = answers
 			s := table.Summary{Assumed: []table.Question{{ID: "assumed", Choices: choices}}}
 			if c.asks {
@@ -30,6 +32,7 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 			}
 			return s, nil
 		})
+		require.Equal(t, !c.asks, strings.Contains(said.String(), "没有用上"), name)
 		if c.refusal != "" {
 			require.ErrorContains(t, err, c.refusal, name)
 			continue

@@ -91,7 +91,7 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
     },
   });
   const deriveCode = ({ district }: Partial<Values>) => {
-    if (district !== undefined) {
+    if (district !== undefined && !form.isFieldTouched("code")) {
       form.setFields([{ name: "code", value: suggestCode(district), errors: [] }]);
     }
   };

@@ -105,7 +105,7 @@ func (s *Service) isWordOnly(ctx context.Context, k document.Kind, version docum
 		return false
 	}
 	if known, ok := s.wordOnlyTemplates.Load(version); ok {
-		return known == true
+		return known.(bool)
 	}
 	t, err := s.openTemplate(ctx, k, version)
 	if err != nil {

@@ -102,8 +102,8 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			return nil, err
 		}
 	}
-	session := access.From(ctx)
-	if err := s.Tables.SaveTableAnswers(ctx, session.Actor().Unit, v.Remembered(), session.Actor().Title(), s.Clock.Now()); err != nil {
+	actor := access.From(ctx).Actor()
+	if err := s.Tables.SaveTableAnswers(ctx, actor.Unit, v.Remembered(), actor.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
 	passwords, err := FirstPasswords(&change)

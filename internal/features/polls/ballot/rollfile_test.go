@@ -176,18 +176,18 @@ func TestRefusedFiles(t *testing.T) {
 		limits     ballot.Limits
 		code       string
 	}{
-		"ending":          {"a.pdf", good, rules.ByHousehold, limits, "roll.format"},
-		"old spreadsheet": {"a.xlsx", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", rules.ByHousehold, limits, "roll.format"},
-		"no archive":      {"a.xlsx", "PK\x03\x04x", rules.ByHousehold, limits, "roll.unreadable"},
-		"unit":            {"a.csv", good, "car", limits, ballot.CodeRollCounting},
-		"column missing":  {"a.csv", "编号,楼栋\n1-1,1\n", rules.ByHousehold, limits, "roll.columns"},
-		"empty":           {"a.csv", "", rules.ByHousehold, limits, ballot.CodeRollEmpty},
-		"headings only":   {"a.csv", "编号,楼栋,户代表\n", rules.ByHousehold, limits, ballot.CodeRollEmpty},
-		"encoding":        {"a.csv", "\xff\xff\xff\xff", rules.ByHousehold, limits, "roll.encoding"},
-		"quotes":          {"a.csv", good + "1-2,1,\"示例", rules.ByHousehold, limits, "roll.unreadable"},
-		"bytes":           {"a.csv", good + strings.Repeat("\n", 60), rules.ByHousehold, tight, "roll.too_large"},
-		"rows":            {"a.csv", good + "2,1,a\n", rules.ByHousehold, tight, "roll.too_large"},
-		"columns":         {"a.csv", good[:len(good)-1] + ",x\n", rules.ByHousehold, tight, "roll.too_large"},
+		"ending":         {"a.pdf", good, rules.ByHousehold, limits, "roll.format"},
+		".xls cut off":   {"a.xlsx", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", rules.ByHousehold, limits, "roll.unreadable"},
+		"no archive":     {"a.xlsx", "PK\x03\x04x", rules.ByHousehold, limits, "roll.unreadable"},
+		"unit":           {"a.csv", good, "car", limits, ballot.CodeRollCounting},
+		"column missing": {"a.csv", "编号,楼栋\n1-1,1\n", rules.ByHousehold, limits, "roll.columns"},
+		"empty":          {"a.csv", "", rules.ByHousehold, limits, ballot.CodeRollEmpty},
+		"headings only":  {"a.csv", "编号,楼栋,户代表\n", rules.ByHousehold, limits, ballot.CodeRollEmpty},
+		"encoding":       {"a.csv", "\xff\xff\xff\xff", rules.ByHousehold, limits, "roll.encoding"},
+		"quotes":         {"a.csv", good + "1-2,1,\"示例", rules.ByHousehold, limits, "roll.unreadable"},
+		"bytes":          {"a.csv", good + strings.Repeat("\n", 60), rules.ByHousehold, tight, "roll.too_large"},
+		"rows":           {"a.csv", good + "2,1,a\n", rules.ByHousehold, tight, "roll.too_large"},
+		"columns":        {"a.csv", good[:len(good)-1] + ",x\n", rules.ByHousehold, tight, "roll.too_large"},
 	} {
 		_, err := ballot.ReadRoll(c.file, []byte(c.text), ballot.Occasion{Counting: c.counting}, c.limits)
 		refused(t, err, c.code, name)

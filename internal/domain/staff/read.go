@@ -96,7 +96,8 @@ func newReader(t *table.Table, known Known) *reader {
 		r.indexGovernedUnit(known.Units[code])
 	}
 	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
-		if name := identity.FoldName(known.Users[login].Name); known.Own[login] {
+		if known.Own[login] {
+			name := identity.FoldName(known.Users[login].Name)
 			r.loginsByName[name] = append(r.loginsByName[name], login)
 		}
 	}

@@ -62,7 +62,8 @@ func (w *writer) writeListNumber(props *docx.Node) {
 	format := docx.Merge(props.Child("w:rPr"), def.Child("w:rPr"))
 	text, _ := translateSymbols(w.counter.countParagraph(id, level), latinFont(format))
 	css := runStyle(format)
-	if hanging := props.Child("w:ind").Int("w:hanging"); def.Val("w:suff") != "nothing" {
+	if def.Val("w:suff") != "nothing" {
+		hanging := props.Child("w:ind").Int("w:hanging")
 		text += " "
 		css += ";display:inline-block;text-indent:0;min-width:" + pt(hanging)
 	}

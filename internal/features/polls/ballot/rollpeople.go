@@ -194,7 +194,8 @@ func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) boo
 	if a.row.IsStored() && b.row.IsStored() {
 		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
 	}
-	switch namesakes := (roll.Namesakes{Table: k.Table, Column: k.at[fieldNames]}); {
+	namesakes := roll.Namesakes{Table: k.Table, Column: k.at[fieldNames]}
+	switch {
 	case doubt.Namesakes && k.Counting == rules.ByOwner:
 		return a != b && namesakes.AreOneOwner(a.namesake(i), b.namesake(j))
 	case doubt.Namesakes:

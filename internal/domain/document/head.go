@@ -26,7 +26,7 @@ type Signed interface {
 }
 
 // SetIssuer sets h.Issuer and h.Signer for a document with data, from the events of its case up to h.Day. The signer is the last
-// member of staff who filed or answered, by preference one of the issuing body. That body is the signer's unit, unless data names it.
+// member of the issuing body's staff who filed or answered, if any. That body is the signer's unit, unless data names it.
 func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) {
 	if signed, ok := data.(Signed); ok {
 		h.Issuer = strings.Join(strings.Fields(signed.IssuerName()), "、")
@@ -41,7 +41,6 @@ func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) 
 			h.Signer = e.Actor.Name
 			return
 		}
-		h.Signer = cmp.Or(h.Signer, e.Actor.Name)
 	}
 }
 

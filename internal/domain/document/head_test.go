@@ -31,7 +31,7 @@ func TestTheSignerIsTheLastOfTheIssuersStaffWhoActed(t *testing.T) {
 	}
 	for data, want := range map[any][2]string{
 		signedBy("望潮街道办事处"): {"望潮街道办事处", "街道甲"},
-		signedBy("联席会议"):    {"联席会议", "社区乙"},
+		signedBy("联席会议"):    {"联席会议", ""},
 		nil:                 {"潮声社区", "社区乙"},
 	} {
 		head := document.Head{Day: day}

@@ -3,7 +3,7 @@
 import { isSameValue } from "../../lib/form";
 import type { Edge, Graph, Step } from "../flow/types";
 import { endings, titleOf } from "./labels";
-import { laneName, listsOf, type Placed, placeOf, placesOf, type Spot } from "./order";
+import { fieldOf, laneName, listsOf, type Placed, placeOf, placesOf, type Spot } from "./order";
 import type { Definition, Line, Post } from "./types";
 
 /** The ids of the two steps that are no lines: the filing, and the place where an order without an ending stops. */
@@ -125,9 +125,26 @@ function followJumps(way: Way, places: Placed[], passed: Placed[]): Way[] {
 function shortTitleOf(d: Definition, line: Line): string {
   const target = placeOf(d, line.go);
   if (line.go && target) {
-    return `${line.when?.length ? "按条件" : ""}到「${titleOf(d, target.line)}」`;
+    return `${summarizeConditions(d, line)}到「${titleOf(d, target.line)}」`;
   }
   return line.end ? endings[line.end.state] : titleOf(d, line);
+}
+
+/** Says in a few words on what a jump depends: a single plain condition itself, or else what the first one looks at. */
+function summarizeConditions(d: Definition, { when = [] }: Line): string {
+  const [test] = when;
+  if (!test) {
+    return "";
+  }
+  const field = fieldOf(d, test.of);
+  if (when.length === 1 && field?.type === "yes") {
+    return `${test.not ? "没有勾" : "勾了"}「${field.title}」的`;
+  }
+  if (when.length === 1 && field?.type === "choice" && test.is?.length === 1) {
+    return `${test.not ? "不是" : "是"}「${test.is[0]}」的`;
+  }
+  const subject = field?.title ?? placeOf(d, test.of)?.line.ask?.title;
+  return subject ? `按「${subject}」的情况` : "按条件";
 }
 
 const segmentOf = (places: Placed[]) => places.find((p) => p.line.ask?.segment)?.line.ask?.segment;
@@ -155,7 +172,8 @@ function waysFrom(p: Placed, places: Placed[]): Way[] {
     return { from, to: list[0]?.name ?? next, label, usual: true, gap };
   });
   if (lists.length === 0 && !stops(line)) {
-    const label = end ? "不符合" : ask?.answers[0]?.then && ask.answers.find((a) => !a.then)?.label;
+    const onward = ask?.answers[0]?.then ? ask.answers.find((a) => !a.then) : undefined;
+    const label = end ? "不符合" : (onward?.said ?? onward?.label);
     ways.push({ from, to: next, label, usual: true, gap: gapAfter(p) });
   }
   for (const [i, { then, said, label }] of (ask?.answers ?? []).entries()) {

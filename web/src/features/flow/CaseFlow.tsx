@@ -6,7 +6,7 @@ import { useCase } from "../../components/useCase";
 import { useCaseGraph, useForecast } from "./api";
 import { CaseTimes, TimeLinks } from "./CaseTimes";
 import { FlowPicture, type Selection } from "./FlowPicture";
-import { type ServerGraph, toPicture } from "./fromServer";
+import { labelCurrentExits, type ServerGraph, toPicture } from "./fromServer";
 import { StepPanel } from "./StepPanel";
 
 /** Draws the path of a case. Below it stands the selected step, or the days, the deadlines or the forecast of the whole case. */
@@ -24,7 +24,8 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   // The addresses of a case name the part that is open at first in `?tab=`.
   const [part, setPart] = useState(search.get("tab") ?? undefined);
   const forecast = useForecast(detail.case.number, !detail.case.closed_at).data;
-  const picture = useMemo(() => toPicture(graph, forecast), [graph, forecast]);
+  const { stages } = detail.procedure;
+  const picture = useMemo(() => toPicture(labelCurrentExits(graph, stages), forecast), [graph, stages, forecast]);
   const step = graph.steps.find((s) => s.id === selected);
   const select = (id: string | undefined) => {
     setPart(undefined);

@@ -173,6 +173,7 @@ function PhaseView({ placed, lines, listLead, fold, selected, onSelect }: PhaseP
                 {step.note}
               </span>
             )}{" "}
+            <Exits step={step} />
             {step.badge && <span className={`flow-badge flow-badge-${step.badge.tone}`}>{step.badge.text}</span>}
           </button>
           <Pluses lines={lines} from={step.id} />
@@ -189,6 +190,23 @@ function PhaseView({ placed, lines, listLead, fold, selected, onSelect }: PhaseP
         </p>
       )}
     </div>
+  );
+}
+
+/** The ways on that are written into a step. Like the lines, they are no part of the step's name. */
+function Exits({ step: { exits = [] } }: { step: Step }) {
+  if (exits.length === 0) {
+    return null;
+  }
+  return (
+    <span className="flow-exits" aria-hidden>
+      {exits.map(({ label, target }) => (
+        <span key={label + target}>
+          {label && <span>{label}</span>}
+          <span>{target}</span>
+        </span>
+      ))}
+    </span>
   );
 }
 

@@ -38,11 +38,7 @@ export function Lines({ lines, selected }: { lines: Line[]; selected?: string })
               <polyline points={points} />
               <polygon points={arrowOf(line.corners)} />
               {label && (
-                <text
-                  x={label.box.x + (label.upright ? 6.5 : 0)}
-                  y={label.box.y + (label.upright ? 0 : 12)}
-                  writingMode={label.upright ? "vertical-rl" : undefined}
-                >
+                <text x={label.box.x} y={label.box.y + 12}>
                   {label.text}
                 </text>
               )}

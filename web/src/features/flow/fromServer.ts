@@ -1,6 +1,6 @@
 // Turns the server's graph of a case or of a procedure into what the picture draws.
 import type { components } from "../../api/schema";
-import type { Forecast } from "../../api/types";
+import type { CaseDetail, Forecast } from "../../api/types";
 import { plainDay } from "../../lib/dates";
 import type { Graph, Phase, Step } from "./types";
 
@@ -29,6 +29,21 @@ export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
     })),
     edges: graph.edges,
   };
+}
+
+/** Returns the graph with a label on the usual way out of each current step that has several: the answer that leads there. */
+export function labelCurrentExits(graph: ServerGraph, stages: CaseDetail["procedure"]["stages"]): ServerGraph {
+  const edges = graph.edges.map((edge) => {
+    const [from, to] = [edge.from, edge.to].map((id) => graph.steps.find((s) => s.id === id));
+    const isChoice = graph.edges.some((other) => other !== edge && other.from === edge.from);
+    if (edge.label || from?.mark?.state !== "current" || !isChoice) {
+      return edge;
+    }
+    const answers = stages.filter((s) => from.stages?.includes(s.name)).flatMap((s) => s.options ?? []);
+    const answer = answers.find((a) => a.then?.some((stage) => to?.stages?.includes(stage)));
+    return { ...edge, label: answer?.said ?? answer?.label };
+  });
+  return { ...graph, edges };
 }
 
 const stepStates: Partial<Record<string, Step["state"]>> = { done: "done", current: "now", stopped: "stopped" };

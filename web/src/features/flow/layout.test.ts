@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Box, overlaps, type Point, segmentsOf } from "./geometry";
-import { furtherEdges, type Layout, layOut } from "./layout";
+import { type Layout, layOut } from "./layout";
 import type { Edge, Graph, Step } from "./types";
 
 /** Returns a graph of up to seven phases with branches, returns, groups and optional steps. The same seed gives the same graph. */
@@ -124,18 +124,34 @@ describe("a small procedure", () => {
   });
 });
 
-describe("a crowded picture", () => {
-  const ids = Array.from({ length: 12 }, (_, i) => `s${i}`);
-  const onward = ids.slice(1).map((to, i): Edge => ({ from: `s${i}`, to }));
-  const returns = ids.slice(1).map((from): Edge => ({ from, to: "s0", back: true, taken: from === "s3" }));
-  const leftOut = (edges: Edge[]) => furtherEdges({ phases: [], steps: [], edges }, () => 0).map((e) => e.from);
+describe.each([360, 1054])("a picture %i px wide with only its clear lines", (width) => {
+  const samples = Array.from({ length: 12 }, (_, i) => {
+    const graph = randomGraph(104729 * (i + 1));
+    const drawn = graph.steps.filter((s) => !s.optional).map((s): Step => ({ ...s, title: s.id, group: undefined }));
+    const steps = drawn.map((s, n): Step => ({ ...s, state: n % 3 === 0 ? "now" : undefined }));
+    const edges = graph.edges.filter((e) => e.from !== e.to);
+    return { edges, layout: layOut({ ...graph, steps, edges }, width, { isWanted: () => false }) };
+  });
+  const stepOf = (layout: Layout, id: string) => boxesOf(layout).find((s) => s.step.id === id)?.step;
 
-  it("leaves out returns, but not one that was taken or is the only way out of a step", () => {
-    expect(leftOut([...onward, ...returns])).toEqual(["s1", "s2", "s4", "s5", "s6", "s7", "s8", "s9", "s10"]);
+  it("shows every exit of a current step with its label, on a line or in the step", () => {
+    for (const { edges, layout } of samples) {
+      const unsaid = edges.filter((edge) => {
+        const step = stepOf(layout, edge.from);
+        const line = layout.lines.find((l) => l.edges.includes(edge));
+        const isWritten = step?.exits?.some((e) => e.label === (edge.label ?? "") && e.target.endsWith(edge.to));
+        return step?.state === "now" && !isWritten && !line?.label && !line?.edges.some((e) => !e.label);
+      });
+      expect(unsaid).toEqual([]);
+    }
   });
 
-  it("is not one with a few returns", () => {
-    expect(leftOut([...onward, ...returns.slice(0, 5)])).toEqual([]);
+  it("leaves lines out, but shows a way on from every step that has one", () => {
+    expect(samples.flatMap(({ layout }) => layout.further)).not.toEqual([]);
+    for (const { edges, layout } of samples) {
+      const hasLine = (id: string) => layout.lines.some((line) => line.edges.some((e) => e.from === id));
+      expect(edges.filter((e) => !hasLine(e.from) && !stepOf(layout, e.from)?.exits?.length)).toEqual([]);
+    }
   });
 });
 

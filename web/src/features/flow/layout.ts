@@ -1,5 +1,6 @@
 // Lays out a graph: first the steps, then the lines between them, then the ＋ buttons and labels of the lines.
-import type { Box, Point } from "./geometry";
+import { findUnsaidEdges, writeExits } from "./exits";
+import { type Box, cell, type Point } from "./geometry";
 import { Marks } from "./marks";
 import { type Placement, placePhases } from "./place";
 import { Router } from "./router";
@@ -13,7 +14,9 @@ export interface Line {
   /** The two ends and the bends. */
   corners: Point[];
   /** It is absent where there is no room. */
-  label?: { text: string; box: Box; upright: boolean };
+  label?: { text: string; box: Box };
+  /** Its label stands beside it, or beside another line to the same step. */
+  isExplained?: boolean;
   plus?: Box;
 }
 
@@ -35,89 +38,132 @@ interface Link {
 interface Options {
   /** The phases that show only their heading. */
   folded?: string[];
-  /** Reports whether an edge that a crowded picture leaves out is drawn. Without it, all are. */
+  /** Reports whether an edge that has no clear line is drawn anyway. Without it, all are. */
   isWanted?: (edge: Edge) => boolean;
 }
 
-/** Lays out a graph within a width. */
+/** Steps grow by the exits that are written into them, and that changes the lines. So a layout is repeated, at most this often. */
+const mostRounds = 4;
+/** A line is clear if it crosses no other, has room for its label, and stays within these limits. */
+const longestLine = 480;
+const mostCorners = 5;
+
+/** Lays out a graph within a width. The edges that are wanted do not move any step. */
 export function layOut(graph: Graph, width: number, { folded = [], isWanted = () => true }: Options = {}): Layout {
-  const placement = placePhases(graph, width, folded);
-  const further = furtherEdges(graph, (edge) => measureEdge(edge, placement));
-  const edges = graph.edges.filter((e) => !further.includes(e) || isWanted(e));
-  const boxes = placement.phases.flatMap((p) => [
-    p.head,
-    ...p.blocks.map((block) => block.box),
-    ...(p.optional ? [p.optional.box] : []),
-  ]);
-  const router = new Router(width, placement.height);
-  for (const box of [...boxes, ...placement.phases.flatMap((p) => p.steps.map((s) => s.box))]) {
-    router.cover(box);
+  const written: Edge[] = [];
+  for (let round = 1; ; round++) {
+    const placement = placePhases(writeExits(graph, written), width, folded);
+    const drawing = new Drawing(placement, width, graph);
+    const unclear = drawClearLines(drawing, graph, written);
+    const unsaid = findUnsaidEdges(graph, drawing.lines).filter((e) => !written.includes(e));
+    if (unsaid.length === 0 || round === mostRounds) {
+      for (const link of unclear.filter((l) => l.edges.some((e) => isWanted(e) || unsaid.includes(e)))) {
+        drawing.draw(link);
+      }
+      return { ...placement, lines: drawing.lines, further: unclear.flatMap((link) => link.edges) };
+    }
+    written.push(...unsaid);
   }
-  const links = linksOf(edges, placement);
-  const marks = new Marks(boxes, width);
-  const routes = links.map((link) => {
-    const bundle = 1 + links.findIndex((other) => other.to === link.to && other.back === link.back);
-    if (link.within) {
-      router.cover(link.within, -1);
-    }
-    const points = router.connect(link.from, link.to, bundle, link.back);
-    if (link.within) {
-      router.cover(link.within);
-    }
-    const taken = link.edges.some((e) => e.taken);
-    const line: Line = { edges: link.edges, back: link.back, taken, corners: cornersOf(points) };
-    // A level label gets its place at once, and the later lines go around it.
-    marks.addLine(line, points);
-    marks.addLabel(line, points, false);
-    for (const box of [line.plus, line.label?.box].flatMap((mark) => mark ?? [])) {
-      router.avoid(box);
-    }
-    return { line, points };
-  });
-  for (const { line, points } of routes) {
-    marks.addLabel(line, points, true);
-  }
-  return { ...placement, further, lines: routes.map((route) => route.line) };
 }
 
-/** A picture is crowded if it has more edges than this beside those that it always keeps. */
-const mostFurtherEdges = 8;
-
 /**
- * Returns the edges that a crowded picture leaves out at first, or none if it is not crowded. The picture keeps the edges that were taken,
- * that carry a ＋ or that go on without a label, the usual ways on from a current step, and the shortest way into and out of each step.
+ * Draws the lines that were taken, that carry a ＋ or that are the usual way, and one way into each step. Any other line is drawn if it is
+ * clear and not yet written into its step. Returns the rest.
  */
-export function furtherEdges(graph: Graph, lengthOf: (edge: Edge) => number): Edge[] {
-  const edges = graph.edges.filter((e) => e.from !== e.to);
-  const isAside = (id: string) => graph.steps.some((s) => s.id === id && s.aside);
-  const isCurrent = (id: string) => graph.steps.some((s) => s.id === id && s.state === "now");
-  const next = edges.filter((e) => isCurrent(e.from) && !e.back && !isAside(e.to));
-  const kept = edges.filter((e) => e.taken || e.insert || !(e.back || e.label) || next.includes(e));
-  const sorted = [...edges].sort(
-    (a, b) => Number(Boolean(a.back)) - Number(Boolean(b.back)) || lengthOf(a) - lengthOf(b),
-  );
-  // A step of the usual way needs a way in and out that is no detour.
-  const serves = (e: Edge, end: "from" | "to") => isAside(e[end]) || !(isAside(e.from) || isAside(e.to));
-  for (const end of ["from", "to"] as const) {
-    for (const edge of [...sorted.filter((e) => serves(e, end)), ...sorted]) {
-      const isAsGood = (e: Edge) => (end === "from" || !e.back || edge.back) && (serves(e, end) || !serves(edge, end));
-      if (!kept.some((e) => e[end] === edge[end] && isAsGood(e))) {
-        kept.push(edge);
-      }
+function drawClearLines(drawing: Drawing, { steps }: Graph, written: Edge[]): Link[] {
+  const isAside = (id: string) => steps.some((s) => s.id === id && s.aside);
+  const isUsual = (e: Edge) => !e.back && !e.label && !isAside(e.from) && !isAside(e.to);
+  const needed = drawing.links.filter((link) => link.edges.some((e) => e.taken || e.insert || isUsual(e)));
+  const entries = steps.flatMap((step) => {
+    const leadsHere = (link: Link) => !link.back && link.edges.some((e) => e.to === step.id);
+    const ways = needed.some(leadsHere) ? [] : drawing.links.filter(leadsHere);
+    // A detour is entered by its shortest way, and a step of the usual way from the last usual step that leads to it.
+    const usual = steps.filter((s) => !s.aside).flatMap((s) => ways.filter((link) => link.edges[0]?.from === s.id));
+    return (step.aside ? ways[0] : (usual.at(-1) ?? ways[0])) ?? [];
+  });
+  for (const link of drawing.links.filter((l) => needed.includes(l) || entries.includes(l))) {
+    drawing.draw(link, written);
+  }
+  const unclear: Link[] = [];
+  for (const link of drawing.links.filter((l) => !needed.includes(l) && !entries.includes(l))) {
+    if (link.edges.every((e) => written.includes(e)) || !drawing.drawIfClear(link)) {
+      unclear.push(link);
     }
   }
-  const further = edges.filter((e) => !kept.includes(e));
-  return further.length > mostFurtherEdges ? further : [];
+  return unclear;
+}
+
+/** The lines between placed steps. Each new line goes around the lines and labels before it. */
+class Drawing {
+  readonly links: Link[];
+  readonly lines: Line[] = [];
+  private readonly router: Router;
+  private readonly marks: Marks;
+
+  constructor(placement: Placement, width: number, graph: Graph) {
+    const boxes = placement.phases.flatMap((p) => [
+      p.head,
+      ...p.blocks.map((block) => block.box),
+      ...(p.optional ? [p.optional.box] : []),
+    ]);
+    const current = graph.steps.filter((s) => s.state === "now").map((s) => s.id);
+    this.links = linksOf(graph.edges, placement);
+    this.marks = new Marks(boxes, width, current);
+    this.router = new Router(width, placement.height);
+    for (const box of [...boxes, ...placement.phases.flatMap((p) => p.steps.map((s) => s.box))]) {
+      this.router.cover(box);
+    }
+  }
+
+  /** Draws a line. It gets no label if its edges are among those that are written into their step. */
+  draw(link: Link, written: Edge[] = []) {
+    this.add(link, this.route(link), !link.edges.every((e) => written.includes(e)));
+  }
+
+  /** Draws a line if it is clear, and reports whether it has. */
+  drawIfClear(link: Link): boolean {
+    const points = distanceOf(link.from, link.to) <= longestLine ? this.route(link) : [];
+    const isShort = points.length > 0 && points.length * cell <= longestLine && cornersOf(points).length <= mostCorners;
+    const isClear =
+      isShort && !this.router.crosses(points, this.bundleOf(link)) && this.marks.canLabel(link.edges, points);
+    if (isClear) {
+      this.add(link, points, true);
+    }
+    return isClear;
+  }
+
+  /** Lines of one kind to one step are a bundle, and may run together. */
+  private bundleOf(link: Link): number {
+    return 1 + this.links.findIndex((other) => other.to === link.to && other.back === link.back);
+  }
+
+  private route(link: Link): Point[] {
+    if (link.within) {
+      this.router.cover(link.within, -1);
+    }
+    const points = this.router.connect(link.from, link.to, this.bundleOf(link), link.back);
+    if (link.within) {
+      this.router.cover(link.within);
+    }
+    return points;
+  }
+
+  private add(link: Link, points: Point[], withLabel: boolean) {
+    const { edges, back } = link;
+    const line: Line = { edges, back, taken: edges.some((e) => e.taken), corners: cornersOf(points) };
+    this.router.occupy(points, this.bundleOf(link));
+    this.marks.addLine(line, points);
+    if (withLabel) {
+      this.marks.addLabel(line, points);
+    }
+    for (const box of [line.plus, line.label?.box].flatMap((mark) => mark ?? [])) {
+      this.router.avoid(box);
+    }
+    this.lines.push(line);
+  }
 }
 
 const distanceOf = (a: Box, b: Box) => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
-
-/** Returns the distance between the steps of an edge; 0 if one of them is not drawn. */
-function measureEdge(edge: Edge, { phases }: Placement): number {
-  const steps = phases.flatMap((p) => p.steps);
-  const [from, to] = [edge.from, edge.to].map((id) => steps.find((s) => s.step.id === id)?.box);
-  return from && to ? distanceOf(from, to) : 0;
-}
 
 /** Returns the lines to draw. The short ones forward come first, so that they get the straight ways. */
 function linksOf(edges: Edge[], { phases }: Placement): Link[] {

@@ -1,6 +1,7 @@
 // Places the ＋ buttons and the labels of lines.
 import { type Box, overlaps, type Point, segmentsOf, textWidth } from "./geometry";
 import type { Line } from "./layout";
+import type { Edge } from "./types";
 
 const longestLabel = 10;
 
@@ -11,8 +12,11 @@ export class Marks {
   /** The labels that are written, each with the step to which it leads. Lines to one step share a label that they have in common. */
   private readonly written = new Set<string>();
   private readonly width: number;
+  /** The current steps. A line that leaves one has its own label. */
+  private readonly current: string[];
 
-  constructor(boxes: Box[], width: number) {
+  constructor(boxes: Box[], width: number, current: string[]) {
+    this.current = current;
     this.boxes = [...boxes];
     this.width = width;
   }
@@ -28,21 +32,34 @@ export class Marks {
     this.segments.push(...segmentsOf(line.corners));
   }
 
-  /** Gives a line its label if there is room. An upright one reads from top to bottom, and fits into the gap between two columns. */
-  addLabel(line: Line, points: Point[], upright: boolean) {
-    const text = labelOf(line);
-    const key = `${line.edges[0]?.to} ${text}`;
-    if (!text || this.written.has(key)) {
+  /** Gives a line its label if there is room. */
+  addLabel(line: Line, points: Point[]) {
+    if (!this.needsLabel(line.edges)) {
+      line.isExplained = true;
       return;
     }
-    const box = placesBeside(points, Math.ceil(textWidth(text, 12)), upright).find((place) =>
-      this.isFree(place, this.segments),
-    );
+    const box = this.findPlace(line.edges, points);
     if (box) {
-      line.label = { text, box, upright };
+      line.label = { text: labelOf(line.edges), box };
+      line.isExplained = true;
       this.boxes.push(box);
-      this.written.add(key);
+      this.written.add(keyOf(line.edges));
     }
+  }
+
+  /** Reports whether a line through the points would have room for the label of its edges, or needs none. */
+  canLabel(edges: Edge[], points: Point[]): boolean {
+    return !this.needsLabel(edges) || Boolean(this.findPlace(edges, points));
+  }
+
+  private needsLabel(edges: Edge[]): boolean {
+    const isShared = this.written.has(keyOf(edges)) && !edges.some((e) => this.current.includes(e.from));
+    return labelOf(edges) !== "" && !isShared;
+  }
+
+  private findPlace(edges: Edge[], points: Point[]): Box | undefined {
+    const segments = [...this.segments, ...segmentsOf(points)];
+    return placesBeside(points, Math.ceil(textWidth(labelOf(edges), 12))).find((place) => this.isFree(place, segments));
   }
 
   private isFree(box: Box, segments: Box[]): boolean {
@@ -51,24 +68,24 @@ export class Marks {
   }
 }
 
-function labelOf({ edges }: Line): string {
+const keyOf = (edges: Edge[]) => `${edges[0]?.to} ${labelOf(edges)}`;
+
+function labelOf(edges: Edge[]): string {
   const labels = new Set(edges.map((e) => e.label ?? ""));
   // One edge without a label is the usual way, which needs none.
-  const text = labels.has("") ? "" : [...labels].join("、");
+  const all = labels.has("") ? "" : [...labels].join("、");
+  const text = all.length > longestLabel && labels.size > 1 ? `${edges[0]?.label}等` : all;
   return text.length > longestLabel ? `${text.slice(0, longestLabel - 1)}…` : text;
 }
 
 /** Returns the places beside a line for a text of the given length, from the line's start to its end. */
-function placesBeside(points: Point[], length: number, upright: boolean): Box[] {
+function placesBeside(points: Point[], length: number): Box[] {
   return points.slice(1, -1).flatMap(({ x, y }, i) => {
     const before = points[i] ?? { x, y };
     if (before.y === y) {
       const left = before.x < x ? x : x - length;
-      return upright ? [] : [y - 17, y + 2].map((top) => ({ x: left, y: top, width: length, height: 15 }));
+      return [y - 17, y + 2].map((top) => ({ x: left, y: top, width: length, height: 15 }));
     }
-    const top = before.y < y ? y : y - length;
-    return upright
-      ? [x + 2, x - 15].map((left) => ({ x: left, y: top, width: 13, height: length }))
-      : [x + 6, x - 6 - length].map((left) => ({ x: left, y: y - 6, width: length, height: 15 }));
+    return [x + 6, x - 6 - length].map((left) => ({ x: left, y: y - 4, width: length, height: 15 }));
   });
 }

@@ -75,7 +75,7 @@ export function placePhases(graph: Graph, width: number, folded: string[]): Plac
     });
     return narrow ? phases.map((p) => [p]) : wrap(phases, room);
   });
-  const rows = attempts.reduce((best, attempt) => (attempt.length < best.length ? attempt : best));
+  const rows = attempts.reduce((best, attempt) => (isBetter(attempt, best) ? attempt : best));
   let top = narrow ? 8 : 16;
   let bottom = top;
   for (const row of rows) {
@@ -92,6 +92,12 @@ export function placePhases(graph: Graph, width: number, folded: string[]): Plac
     top = bottom + (row.every((p) => folded.includes(p.phase.id)) ? 8 : rowGapOf(graph) + (narrow ? 0 : 8));
   }
   return { phases: rows.flat(), height: bottom + 32 };
+}
+
+/** Reports whether a narrower fit is worth taking: it needs fewer rows of phases, or as many and much less height. */
+function isBetter(rows: PlacedPhase[][], than: PlacedPhase[][]): boolean {
+  const heightOf = (some: PlacedPhase[][]) => Math.max(0, ...some.flat().map((p) => p.box.height));
+  return rows.length === than.length ? heightOf(rows) < 0.6 * heightOf(than) : rows.length < than.length;
 }
 
 /** Divides the phases into the fewest rows that fit, and makes these about equally wide. */
@@ -166,7 +172,7 @@ function placeSteps(
   const heading = roundUp(textWidth(phase.title, 14) + textWidth(phase.note ?? "", 12) + 8);
   const width = narrow ? room - 16 : Math.min(room, Math.max(totalWidth(widths), heading, 80));
   const listed = all.filter((s) => s.optional);
-  const list = { x: 0, y: bottom + (rows.length > 0 ? 24 : 8), width, height: listHeight(listed, width) };
+  const list = { x: 0, y: bottom + (rows.length > 0 ? 32 : 8), width, height: listHeight(listed, width) };
   return {
     phase,
     box: { x: 0, y: 0, width, height: listed.length > 0 ? list.y + list.height : bottom },
@@ -250,8 +256,21 @@ function blockWidth(steps: Step[], most: number): number {
   const widths = steps.map((s) =>
     Math.max(textWidth(s.title, 13), Math.min(108, textWidth(s.note ?? "", 12) + (s.state === "done" ? 14 : 0))),
   );
-  const text = Math.min(most, Math.max(60, ...widths));
+  const exits = steps
+    .flatMap((s) => s.exits ?? [])
+    .map((exit) =>
+      exitWidth(exit) <= most ? exitWidth(exit) : Math.max(textWidth(exit.label, 12), textWidth(exit.target, 12)),
+    );
+  const text = Math.min(most, Math.max(60, ...widths, ...exits));
   return roundUp(text + stepPadding, 16) + (steps.length > 1 ? 2 * groupPadding : 0);
+}
+
+const exitWidth = ({ label, target }: { label: string; target: string }) => textWidth(`${label} ${target}`, 12);
+
+/** The height of the exits that are written into a step. One that is too wide has its target on a second line. */
+function exitsHeight({ exits = [] }: Step, width: number): number {
+  const lines = exits.reduce((sum, exit) => sum + (exit.label && exitWidth(exit) > width ? 2 : 1), 0);
+  return lines > 0 ? 8 + 16 * lines : 0;
 }
 
 /** Places the steps of a block below one another, at the corner and with the width of `at`. */
@@ -264,6 +283,7 @@ function stack(members: Step[], edges: Edge[], at: Box) {
     const lines = textWidth(step.title, 13) > width - stepPadding ? 2 : 1;
     const y = i === 0 ? bottom : bottom + (follows ? 24 : 8);
     const box = { x: at.x + padding, y, width, height: 16 + 16 * lines + (step.note ? 16 : 0) };
+    box.height += exitsHeight(step, width - stepPadding);
     bottom = y + box.height;
     return { step, box };
   });

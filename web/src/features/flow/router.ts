@@ -5,7 +5,16 @@ import { type Box, cell, type Point, roundUp } from "./geometry";
 const directions = [0, 1, 2, 3];
 
 /** What a line pays. Only a box stops it, so there is a line even where the picture is crowded. */
-const costs = { cell: 2, sharedCell: 1, bend: 10, crossing: 8, nearBox: 5, nearLine: 1, offCentre: 3, onOtherLine: 80 };
+const costs = {
+  cell: 2,
+  sharedCell: 1,
+  bend: 10,
+  crossing: 60,
+  nearBox: 5,
+  nearLine: 1,
+  offCentre: 3,
+  onOtherLine: 80,
+};
 
 /** Marks a point as taken by something that no line may share. */
 const noBundle = 0xffff;
@@ -111,19 +120,31 @@ export class Router {
     for (let state = found.state; state >= 0; state = previous[state] ?? -1) {
       states.unshift(state);
     }
-    return this.record(states, bundle);
+    return this.pointsOf(states);
   }
 
-  /** Marks the states as taken by a bundle, and returns their points with one more on each of the two boxes. */
-  private record(states: number[], bundle: number): Point[] {
+  /** Marks the points of a line as taken by its bundle. */
+  occupy(points: Point[], bundle: number) {
+    for (const [i, { x, y }] of points.slice(1, -1).entries()) {
+      for (const neighbour of [points[i], points[i + 2]]) {
+        this.bundles[this.pointAt(x, y) * 2 + Number(neighbour?.x === x)] ||= bundle;
+      }
+    }
+  }
+
+  /** Reports whether a line meets a line of another bundle, or a box that lines keep off. */
+  crosses(points: Point[], bundle: number): boolean {
+    return points.slice(1, -1).some(({ x, y }) => {
+      const index = this.pointAt(x, y) * 2;
+      return this.bundles.subarray(index, index + 2).some((other) => other !== 0 && other !== bundle);
+    });
+  }
+
+  /** Returns the points of the states, with one more on each of the two boxes. */
+  private pointsOf(states: number[]): Point[] {
     const [first, last] = [states[0], states.at(-1)];
     if (first === undefined || last === undefined) {
       return [];
-    }
-    for (const [i, state] of states.entries()) {
-      const leaving = states[i + 1] ?? state;
-      this.bundles[(state >> 2) * 2 + (state & 1)] ||= bundle;
-      this.bundles[(state >> 2) * 2 + (leaving & 1)] ||= bundle;
     }
     const start = (first >> 2) - (this.moves[first & 3] ?? 0);
     const end = (last >> 2) + (this.moves[last & 3] ?? 0);

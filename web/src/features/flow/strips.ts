@@ -8,7 +8,7 @@ const longDetour = 3;
 
 /**
  * Returns the blocks of a phase in strips: the usual way in parts of about the same length, each with the short detours that leave it,
- * and then each long detour. A block is a step, or the steps of a parallel group.
+ * and each long detour after the last part that leads to it. A block is a step, or the steps of a parallel group.
  */
 export function divideIntoStrips(blocks: Step[][], edges: Edge[]): Step[][][] {
   const leadsTo = (from: Step[], to: Step[]) =>
@@ -26,12 +26,16 @@ export function divideIntoStrips(blocks: Step[][], edges: Edge[]): Step[][][] {
       detours.push([block]);
     }
   }
-  const long = detours.filter((detour) => detour.length >= longDetour);
-  for (const detour of detours.filter((d) => !long.includes(d))) {
-    const source = strips.find((strip) => strip.some((from) => leadsTo(from, detour[0] ?? [])));
-    (source ?? strips[0])?.push(...detour);
+  const all = [...strips];
+  for (const detour of detours) {
+    const sources = strips.filter((strip) => strip.some((from) => leadsTo(from, detour[0] ?? [])));
+    if (detour.length >= longDetour) {
+      all.splice(all.indexOf(sources.at(-1) ?? strips.at(-1) ?? []) + 1, 0, detour);
+    } else {
+      (sources[0] ?? strips[0])?.push(...detour);
+    }
   }
-  return [...strips, ...long].map((strip) => blocks.filter((block) => strip.includes(block)));
+  return all.map((strip) => blocks.filter((block) => strip.includes(block)));
 }
 
 /** Joins the rows of several strips into rows of the whole phase. An empty column separates two strips. */

@@ -26,6 +26,8 @@ export interface Step {
   /** Steps of one phase with the same group are done at the same time. */
   group?: string;
   badge?: { text: string; tone: "red" | "yellow" | "grey" };
+  /** The ways on that are written into the step. The layout sets them. */
+  exits?: { label: string; target: string }[];
 }
 
 export interface Edge {

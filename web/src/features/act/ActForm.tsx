@@ -20,7 +20,7 @@ import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { ActionFields } from "./ActionFields";
 import { AnswerChoice } from "./AnswerChoice";
-import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
+import { defaultInput, formIsOptional, needsOpinion, proposedAnswer, takesForm } from "./actions";
 import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
@@ -313,7 +313,7 @@ export function ActForm({
             kind={detail.case.kind}
             value={opinion}
             onChange={setOpinion}
-            required={needs?.opinion ?? false}
+            required={needsOpinion(chosen ? [chosen] : offers)}
           />
         )}
         {atStage && task && !preparing && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
@@ -323,6 +323,7 @@ export function ActForm({
             opinion={opinion}
             form={corrects ? correction.sent : undefined}
             day={happened?.day}
+            isClosed={act.isPending || act.isSuccess || Boolean(outcome)}
           />
         )}
         {(needs?.attachment || isAnswer || chosen?.action === "complain") && (

@@ -8,7 +8,8 @@ interface Props {
   kind?: string;
   value: string;
   onChange: (text: string) => void;
-  required: boolean;
+  /** It is absent while it depends on an answer that is not chosen yet. */
+  required?: boolean;
 }
 
 export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
@@ -18,7 +19,8 @@ export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
     <div className="field">
       <label className="field-label" htmlFor="opinion">
         {opinionLabels[offer.action] ?? "说明"}
-        {required ? <span className="must">必须填写</span> : <span className="muted">可不填写</span>}
+        {required && <span className="must">必须填写</span>}
+        {required === false && <span className="muted">可不填写</span>}
         {told && <span className="muted">居民会看到这段话</span>}
       </label>
       <Input.TextArea

@@ -27,9 +27,9 @@ export function TaskBrief({ detail, task, withForm }: Props) {
       <BriefResult brief={brief} />
       {detail.procedure.defined && <ChildResults detail={detail} />}
       <BriefFindings brief={brief} />
-      <FormChanges changes={task.changes ?? []} />
       {task.values && <SetValues detail={detail} task={task} />}
       <TaskFacts detail={detail} named={brief.fields ?? []} edited={withForm ? edited : []} withoutMatter={hasResult} />
+      <FormChanges changes={task.changes ?? []} />
     </>
   );
 }

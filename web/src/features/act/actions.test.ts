@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ActionOffer } from "../../api/types";
-import { answersOf, defaultInput, groupActions, isQuick } from "./actions";
+import { answersOf, defaultInput, groupActions, isQuick, needsOpinion } from "./actions";
 
 const offer = (action: string, task?: string, needs: Partial<ActionOffer["needs"]> = {}): ActionOffer => ({
   action,
@@ -39,4 +39,9 @@ it("makes the choice where there is none, and begins with a display that is long
   expect(defaultInput(offer("republish", undefined, { notice: [one], least: 15 }))).toEqual({ notice: "n1", days: 15 });
   expect(defaultInput(offer("republish", undefined, { notice: [one, { ...one, notice: "n2" }] }))).toEqual({});
   expect(defaultInput(offer("withdraw"))).toEqual({});
+});
+
+it("says whether an opinion is needed only if all answers agree", () => {
+  const [free, reasoned] = [offer("answer", "t"), offer("answer", "t", { opinion: true })];
+  expect([[free], [reasoned], [free, reasoned]].map(needsOpinion)).toEqual([false, true, undefined]);
 });

@@ -114,3 +114,9 @@ const admissionPhrases: Record<string, string[]> = {
 export function phrasesFor(answer = "", kind?: string): string[] {
   return [...(phrases[answer] ?? []), ...((kind === "admission" && admissionPhrases[answer]) || [])];
 }
+
+/** Reports whether the answers that can be given need an opinion; undefined if some do and some do not. */
+export function needsOpinion(offers: Pick<ActionOffer, "allowed" | "needs">[]): boolean | undefined {
+  const needs = new Set(offers.filter((o) => o.allowed).map((o) => Boolean(o.needs.opinion)));
+  return needs.size > 1 ? undefined : needs.has(true);
+}

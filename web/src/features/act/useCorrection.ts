@@ -33,10 +33,12 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   );
   const key = `correction:${opened?.id}${opened?.preparation ? `:${opened.preparation.at}` : ""}`;
   const [typed, setForm] = useState<FormData>(() => {
+    const needed = (schema.required ?? []).filter((field) => !isFixed(field, ui));
     const here = sessionStorage.getItem(key);
     const kept: FormData | undefined = here
       ? JSON.parse(here)
-      : (opened?.kept?.form ?? formOfPreparation(opened?.preparation));
+      : (completeForm(opened?.kept?.form as FormData | undefined, filed, needed) ??
+        formOfPreparation(opened?.preparation));
     return kept ? withDefaults(schema, kept) : filed;
   });
   // What the stage does not write follows the case: another stage may change it meanwhile.
@@ -106,6 +108,11 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
 type Stage = CaseDetail["procedure"]["stages"][number];
 
 type Task = CaseDetail["tasks"][number];
+
+/** Returns a kept form. One that lacks a needed field holds only some changes, as another program may send them, and is laid over the case's. */
+export function completeForm(kept: FormData | undefined, filed: FormData, needed: string[]): FormData | undefined {
+  return kept && needed.some((field) => field in filed && !(field in kept)) ? { ...filed, ...kept } : kept;
+}
 
 /** Whether a path leads into a field that the stage does not write. */
 function isFixed(path: string, { settled, later }: FormHints): boolean {

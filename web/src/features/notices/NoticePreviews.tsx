@@ -13,10 +13,12 @@ interface Props {
   form?: FormData | undefined;
   /** The day of the step, if it is before today. */
   day?: string;
+  /** The task is answered, or its answer is on the way. The server has no preview of it then. */
+  isClosed: boolean;
 }
 
 /** The notices that an answer publishes, as they will hang. Whoever publishes them reads them first. */
-export function NoticePreviews({ task, answer, opinion, form, day }: Props) {
+export function NoticePreviews({ task, answer, opinion, form, day, isClosed }: Props) {
   const text = JSON.stringify({ answer, opinion, form, happened: day && { day } });
   const [settled, setSettled] = useState(text);
   useEffect(() => {
@@ -27,6 +29,7 @@ export function NoticePreviews({ task, answer, opinion, form, day }: Props) {
     queryKey: ["notice-previews", task, settled],
     queryFn: () =>
       data(api.POST("/api/v1/tasks/{id}/notices", { params: { path: { id: task } }, body: JSON.parse(settled) })),
+    enabled: !isClosed,
     placeholderData: (old) => old,
     gcTime: 60_000,
   });

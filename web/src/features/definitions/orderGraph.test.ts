@@ -53,6 +53,8 @@ describe("the graph of a draft", () => {
       { name: "never", when, go: "check" },
     ];
     const d = draft(ask("check"), ...jumps, ask("decide"), { name: "on", go: "done" }, done);
+    d.form = [{ name: "urgent", title: "紧急", type: "yes" }];
+    expect(graphOf(d, []).steps.find((s) => s.id === "skip")?.title).toMatch(/^2 勾了「紧急」的到/);
     expect(edgesOf(d)).toEqual([`${start} to check`, "check to decide", "check to done", "decide to done"]);
     expect(graphOf(d, []).steps.flatMap((s) => (s.optional ? s.id : []))).toEqual(["skip", "never", "on"]);
     expect(edgesOf(draft({ name: "circle", go: "circle" }))).toEqual([]);

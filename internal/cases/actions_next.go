@@ -52,9 +52,36 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 		return "下一步：办结。" + again
 	}
 	if len(who) == 0 {
-		return m.describeFollowing(when, m.proc.Graph.Following(t.Stage, option.Answer)) + m.describeDetours(t) + again
+		steps := m.proc.Graph.Following(t.Stage, option.Answer)
+		return m.describeFollowing(cmp.Or(when, m.describeRemaining(t, steps)), steps) + m.describeDetours(t) + again
 	}
 	return "下一步：" + when + joinWithPeriods(who, periods) + "。" + again
+}
+
+// describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with its regular
+// end: the waits that run beside t, and the other open tasks. Otherwise, or if nothing remains, it returns "".
+func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) string {
+	if len(steps) == 0 || steps[0].Kind != procedure.StepEnd || steps[0].Exception {
+		return ""
+	}
+	var remaining []string
+	own := m.proc.Graph.StepOfStage(t.Stage)
+	for _, step := range m.proc.Graph.Steps {
+		if own.Group != "" && step.Group == own.Group && step.Kind == procedure.StepWait {
+			remaining = append(remaining, "「"+step.Title+"」结束")
+		}
+	}
+	isAwaited := func(o record.Task) bool {
+		endsWithOwn := o.ID == t.ID || o.Parent == t.ID || t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set
+		return o.Unfinished() && !o.Optional && !endsWithOwn && o.Stage != procedure.ConfirmationStage
+	}
+	if slices.ContainsFunc(m.Tasks, isAwaited) {
+		remaining = append(remaining, "其他待办都办完")
+	}
+	if len(remaining) == 0 {
+		return ""
+	}
+	return "等" + strings.Join(remaining, "、") + "以后，"
 }
 
 // joinWithPeriods lists steps with the clauses on their periods. A period that all of them have is named once.
@@ -178,6 +205,8 @@ func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	steps := m.proc.Graph.Following(t.Stage, option.Answer)
 	switch {
 	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, len(m.listDetours(t)) > 0:
+		return ""
+	case m.describeRemaining(t, steps) != "":
 		return ""
 	case steps[0].Kind == procedure.StepEnd:
 		return option.Label + "，结束办件"

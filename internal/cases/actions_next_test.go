@@ -55,3 +55,22 @@ func TestEachNextStepHasItsOwnPeriod(t *testing.T) {
 	require.Equal(t, "甲、乙，5 日内", joinWithPeriods(steps, []string{"，5 日内", "，5 日内"}))
 	require.Equal(t, "甲，5 日内；乙，3 日内", joinWithPeriods(steps, []string{"，5 日内", "，3 日内"}))
 }
+
+func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
+	t.Parallel()
+	report := procedure.Option{Answer: procedure.Report, Label: "报送"}
+	own := record.Task{ID: "1", Stage: "progress", State: record.TaskOpen}
+	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+		Steps: []procedure.GraphStep{
+			{ID: "progress", Stages: []string{"progress"}, Group: "work"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+		},
+		Edges: []procedure.GraphEdge{{From: "progress", To: "end", Answers: []procedure.Answer{procedure.Report}}},
+	}}}
+	m.Tasks = []record.Task{own}
+	require.Equal(t, "下一步：办结。", m.describeNextStep(report, own))
+
+	m.Tasks = append(m.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
+	m.proc.Graph.Steps = append(m.proc.Graph.Steps, procedure.GraphStep{Kind: procedure.StepWait, Title: "执行期", Group: "work"})
+	require.Equal(t, "下一步：等「执行期」结束、其他待办都办完以后，办结。", m.describeNextStep(report, own))
+	require.Empty(t, m.nameConsequence(report, own))
+}

@@ -43,3 +43,12 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 	said := procedure.Situation{Now: now, State: procedure.Running, Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}}}.Say()
 	require.Contains(t, said.Text, "现在等 事项开始，4月20日")
 }
+
+func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {
+	t.Parallel()
+	texts := procedure.WaitTexts{Beginnings: []string{"start"}, WaitNames: map[string]string{"start": "发布采购公告"}}
+	day := time.Date(2026, time.September, 24, 0, 0, 0, 0, calendar.Zone)
+	waits := []record.Wait{{What: "start", Until: &day}}
+	said, _ := describePlannedStart(procedure.Procedure{WaitTexts: texts}, waits, day.AddDate(0, 0, -9))
+	require.Equal(t, "现在等到 9月24日（周四） 发布采购公告。", said.Text)
+}

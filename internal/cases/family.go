@@ -177,8 +177,17 @@ func (s *Service) rewordChildWaits(ctx context.Context, waits []record.Wait) err
 	return nil
 }
 
-// describeChildCounts says how many children are still running and how many of them need attention. It is empty unless several are running.
+// describeChildCounts returns what a case with several running children waits for, or "".
 func describeChildCounts(children []record.Case) string {
+	counts := countChildren(children)
+	if counts == "" {
+		return ""
+	}
+	return "子办件办完（" + counts + "）"
+}
+
+// countChildren says how many children are still running and how many of them need attention. It is empty unless several are running.
+func countChildren(children []record.Case) string {
 	var running, unmanned, late int
 	for _, c := range children {
 		if !c.State.Open() {
@@ -194,14 +203,14 @@ func describeChildCounts(children []record.Case) string {
 	if running < 2 {
 		return ""
 	}
-	text := fmt.Sprintf("子办件办完（共 %d 件，还差 %d 件", len(children), running)
+	text := fmt.Sprintf("共 %d 件，还差 %d 件", len(children), running)
 	if unmanned > 0 {
 		text += fmt.Sprintf("，%d 件无人可办", unmanned)
 	}
 	if late > 0 {
 		text += fmt.Sprintf("，%d 件超期", late)
 	}
-	return text + "）"
+	return text
 }
 
 // childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event concerns a child.

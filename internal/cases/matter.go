@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -23,7 +24,7 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 	if intake.Matter == nil {
 		return procedure.NewMatter(procedure.MatterFact{Text: m.proc.Summary}), nil
 	}
-	source, err := m.proc.ReadMatterSource(form, m.unitName)
+	source, err := m.proc.ReadMatterSource(form, m.listedUnitName)
 	if err != nil {
 		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", m.Case.Number, err)
 	}
@@ -48,4 +49,14 @@ func (m Loaded) unitName(code string) string {
 		return cmp.Or(unit.NameAt(*m.Case.ClosedAt), code)
 	}
 	return cmp.Or(unit.Name, code)
+}
+
+// listedUnitName is unitName with the qualifier of a namesake at the end, where it cannot seem to cover the next names of a list.
+func (m Loaded) listedUnitName(code string) string {
+	name, own := m.unitName(code), m.who.Units()[code].OwnName
+	qualifier, isQualified := strings.CutSuffix(name, own)
+	if own == "" || qualifier == "" || !isQualified {
+		return name
+	}
+	return own + "（" + qualifier + "）"
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -21,7 +22,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
 		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
 	for _, t := range m.Tasks {
-		if !t.Unfinished() || t.Optional || m.Case.Correction.IsHolding(t.Stage) || m.Case.Correction.HasAnswerTo(t.ID) {
+		if !t.Unfinished() || t.Optional || m.waitsForCorrection(t) {
 			continue
 		}
 		p := s.pendingTask(t, cal)
@@ -54,7 +55,35 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	if len(sit.Open) == 0 && sit.Still == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
 		return s.describeAwaitedChild(ctx, m, sit.Say())
 	}
+	if len(sit.Open) == 0 && sit.Still == nil && sit.Pause == nil && m.Case.State.Open() {
+		if said, named := describePlannedStart(m.proc, waits, now); named {
+			return said, nil
+		}
+	}
 	return sit.Say(), nil
+}
+
+// waitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.
+func (m Loaded) waitsForCorrection(t record.Task) bool {
+	pending := m.Case.Correction
+	stage, _ := m.proc.Stage(t.Stage)
+	return pending.IsHolding(t.Stage) || pending.HasAnswerTo(t.ID) || pending != nil && stage.AwaitsCorrection
+}
+
+// describePlannedStart returns the sentence of a case whose first open wait is for the day of an act that its procedure names, and
+// whether it is.
+func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.Time) (procedure.Sentence, bool) {
+	i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Closed == nil })
+	if i < 0 {
+		return procedure.Sentence{}, false
+	}
+	w := waits[i]
+	if w.Until == nil || p.WaitNames[w.What] == "" || !slices.Contains(p.Beginnings, w.What) {
+		return procedure.Sentence{}, false
+	}
+	lead, day, rest := "现在等到 ", calendar.DateOf(*w.Until).Seen(now), " "+p.WaitNames[w.What]+"。"
+	parts := []procedure.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
+	return procedure.Sentence{Text: lead + day + rest, Parts: parts, Tone: procedure.ToneNormal}, true
 }
 
 // findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A long one is cut short.
@@ -127,8 +156,8 @@ func (s *Service) describeAwaitedChild(ctx context.Context, m Loaded, own proced
 	}
 	said, err := s.describeCase(ctx, child, waits)
 	lead := "子办件「" + first.Title + "」"
-	if counts := describeChildCounts(all); counts != "" {
-		lead = "要等" + counts + "。其中「" + first.Title + "」"
+	if counts := countChildren(all); counts != "" {
+		lead = "分头办理，" + counts + "。其中「" + first.Title + "」"
 	}
 	said.Text = lead + said.Text
 	said.Parts = append([]procedure.Phrase{{Text: lead}}, said.Parts...)

@@ -14,6 +14,7 @@ import (
 type AccountNote struct {
 	Text    string `json:"text"`
 	Warning bool   `json:"warning,omitempty" doc:"one person could have used both accounts, or could now"`
+	Blocks  bool   `json:"blocks,omitempty" doc:"a coming step will be refused until the accounts are verified"`
 }
 
 // twoPersonStep is a step that needs two people, with the earlier acts that another person must have done.
@@ -154,5 +155,5 @@ func (s *Service) ballotEntryNotes(ctx context.Context, m Loaded) ([]AccountNote
 		names = record.AppendOnce(names, c.Name)
 	}
 	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") + "的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
-	return []AccountNote{{Text: text, Warning: true}}, nil
+	return []AccountNote{{Text: text, Warning: true, Blocks: true}}, nil
 }

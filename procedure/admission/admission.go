@@ -172,7 +172,7 @@ func Procedure() procedure.Procedure {
 		Summary:   "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
 		Duration:  "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
 		Prepare:   []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
-		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}},
+		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}, WaitNames: map[string]string{"start": "社区开始这项工作"}},
 		Prefix:    "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
 		Ends:       map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
 		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},

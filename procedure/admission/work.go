@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"regexp"
 	"strings"
 
 	"gongzhi/calendar"
@@ -53,7 +54,7 @@ func (intake) ListNotice(w procedure.Work) blocks.Body {
 		period = formatDay(w.From) + "至 " + formatDay(w.Until) + "，到期自动退出"
 	}
 	return blocks.Join(blocks.Pair("社区做什么", w.Content), conditions,
-		blocks.Pair("涉及社区", strings.Join(w.Communities, "、")), blocks.Pair("时间", period))
+		blocks.Pair("涉及社区", joinCommunities(w.Communities)), blocks.Pair("时间", period))
 }
 
 // formatDay converts an ISO date to its long Chinese form. It returns any other text unchanged.
@@ -63,4 +64,20 @@ func formatDay(day string) string {
 		return day
 	}
 	return d.Long()
+}
+
+// withStreet matches the name of a community that begins with that of its street, as the name of a namesake does.
+var withStreet = regexp.MustCompile(`.(街道|镇|乡).+(社区|村)$`)
+
+// joinCommunities lists communities. Those named with their street come last, so that it does not seem to cover the others.
+func joinCommunities(names []string) string {
+	var plain, qualified []string
+	for _, name := range names {
+		if withStreet.MatchString(name) {
+			qualified = append(qualified, name)
+		} else {
+			plain = append(plain, name)
+		}
+	}
+	return strings.Join(append(plain, qualified...), "、")
 }

@@ -14,11 +14,16 @@ func shownFields() map[string][]string {
 	}
 }
 
-// brief returns the result of the meeting to the stages that follow it.
+// brief returns the result of the meeting to the stages that follow it. The first draft is told where the opinions are.
 func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil || in.Stage == Study.Name || in.Stage == Assembly.Name {
 		return procedure.Brief{}, err
 	}
-	return procedure.MeetingBrief(f.Meeting, f.Held), nil
+	b := procedure.MeetingBrief(f.Meeting, f.Held)
+	if in.Stage == Draft.Name && b.Headline == "" {
+		b.Headline = "居民的意见不在系统里"
+		b.Note = "公示请居民直接向居民委员会提意见。请在「意见」里写明收到了哪些、是否采纳；没有收到的，写「没有收到意见」。"
+	}
+	return b, nil
 }

@@ -153,7 +153,7 @@ func Procedure() procedure.Procedure {
 			SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。",
 			AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。"},
 		Displays: []procedure.Display{{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
-		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start", WaitBegin, WaitRenewal}, WaitNames: map[string]string{"start": "采购公告的发布日"},
+		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start", WaitBegin, WaitRenewal}, WaitNames: map[string]string{"start": "发布采购公告"},
 			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,

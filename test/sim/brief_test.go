@@ -213,3 +213,20 @@ func TestARefusedCaseSaysWhy(t *testing.T) {
 		require.Regexp(t, "^不予受理，.*。理由：这是部门自己的职责。$", d.Sentence.Text)
 	})
 }
+
+func TestTheApprovalFormPutsAnObjectionFirstAndCountsEveryHearing(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
+		form := admissionApplication(w, w.Today().AddDays(90))
+		form["communities"] = []string{"0101"}
+		c := mustFile(clerk, "admission", form)
+		answerStage(c, "formal-review", procedure.Accept)
+		require.NotContains(t, approvalText(c, clerk), "不同意见")
+		sendAnswer(c, "street-hearing", procedure.Object, reply{opinion: "人手不够。"}).Must()
+		sendAnswer(c, "community-hearing", procedure.Agree, reply{}).Must()
+
+		text := requireWords(t, approvalText(c, clerk), "听取街道意见：不同意 1", "听取社区意见：同意 1")
+		require.Regexp(t, `(?s)不同意见[^（]+（听取街道意见）：不同意\s*人手不够。.*社区做什么`, text)
+	})
+}

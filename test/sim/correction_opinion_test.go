@@ -127,6 +127,8 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 		admitUntil(c, "funding")
 		correct(c, applicantOf(c), Object{"fen": 96_000}).Must()
 		require.True(t, sendAnswer(c, "funding", procedure.Paid, reply{attach: true}).Says("correction.holds"), "the payment waits")
+		require.Contains(t, w.readPage(c.Number).Sentence.Text, "确认更正")
+		require.NotContains(t, w.readPage(c.Number).Sentence.Text, "拨付", "nobody is awaited who cannot act")
 		confirmCorrection(c)
 		sendAnswer(c, "funding", procedure.Paid, reply{attach: true}).Must()
 

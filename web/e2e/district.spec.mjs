@@ -83,7 +83,8 @@ describe("a district at work", () => {
     await page.getByRole("region", { name: "请您办什么" }).waitFor();
     await page.getByText("这一步的依据").waitFor();
     const said = page.getByRole("region", { name: "别人怎么说" });
-    assert.match(await said.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
+    const opposed = page.getByRole("region", { name: "不同意见" });
+    assert.match(await opposed.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
     assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+同意 4/);
     await seen(page, "district-decide");
   });
@@ -99,7 +100,7 @@ describe("a district at work", () => {
     await page.getByRole("link", { name: "打印审批表" }).click();
     const paper = page.locator(".doc");
     await paper.getByRole("row", { name: /^审批时限/ }).waitFor();
-    assert.equal(await paper.locator("p", { hasText: /^\S+：(\S+ \d+)+$/ }).count(), 2, "two stages are summed up");
+    assert.equal(await paper.locator("p", { hasText: /^听取\S+：\S+ \d+/ }).count(), 2, "both hearings are summed up");
     await seen(page, "district-print");
   });
 

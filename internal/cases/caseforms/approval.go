@@ -34,11 +34,12 @@ type approval struct {
 	Result      string        `doc:"结果" help:"选举、表决或者评审的结果，一句话；没有的是空的"`
 	Tables      []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或者评审的排名"`
 	Findings    []string      `doc:"提示" help:"结果里须留意的地方，一处一句"`
+	Objections  []line        `doc:"不同意见" help:"不同意或者拒绝的答复，一条一行；同一单位后来改了答复的不算"`
 	MainLines   []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
 	Lines       []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
 	Attachments []string      `doc:"附件" help:"附件的文件名"`
 	Corrections []correction  `doc:"更改" help:"申请表的历次更改"`
-	Tallies     []string      `doc:"汇总" help:"人多或者有分歧的环节，各种意见有几家，一个环节一句"`
+	Tallies     []string      `doc:"汇总" help:"听取意见的和人多的环节，各种意见有几家，一个环节一句"`
 	Opinions    []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
 	Deadlines   []deadline    `doc:"期限" help:"各项期限"`
 	Seals       []string      `doc:"盖章单位" help:"要盖章的各方"`
@@ -138,6 +139,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
 	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
+	a.Objections = listObjections(d.Tasks)
 	a.Corrections = listCorrections(d.Changes)
 	a.addResult(d.Brief)
 	return a, nil
@@ -190,8 +192,9 @@ func sampleApproval() approval {
 	lines := []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}
 	return approval{Name: "社区工作准入审批表", Title: "协助核对公共设施台账", ShortTitle: "协助核对公共设施台账", Unit: "区统计局", Clerk: "丁一", Filed: day, Closed: true,
 		Standing: "准入", Result: "会议已经通过", Findings: []string{"到会的人比上一次少。"},
-		Tables: []resultTable{{Title: "表决", Heads: []resultRow{{"计得", "须达到", "结论", ""}}, Rows: []resultRow{{"同意 45/59 人", "30 人", "达到", ""}}}},
-		Lines:  lines, MainLines: lines, Attachments: []string{"依据.pdf"},
+		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{{"计得", "须达到", "结论", ""}}, Rows: []resultRow{{"同意 45/59 人", "30 人", "达到", ""}}}},
+		Objections: []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
+		Lines:      lines, MainLines: lines, Attachments: []string{"依据.pdf"},
 		Corrections: []correction{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
 		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{"审定", "区准入办", "准入\n同意。", "于二", day + " 15:00"}},
 		Deadlines: []deadline{{"形式审查", day + " 10:00", "3 个工作日", "2026年9月24日（周四）", "按期结束", "本区准入办法"}},

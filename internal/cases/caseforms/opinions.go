@@ -83,23 +83,43 @@ func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// tallyStages returns one sentence per stage that counts its answers by label. It covers only stages with three or more tasks, and
-// consultations whose answers differ. Only each unit's last round counts.
-func tallyStages(tasks []cases.TaskView) (all []string) {
+// latestByStage groups tasks by stage. A unit that was asked again counts once, and one that a correction has released from an
+// earlier round not at all.
+func latestByStage(tasks []cases.TaskView) (stages [][]cases.TaskView) {
 	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
-		// A unit that was asked again counts once, and one that a correction has released from an earlier round not at all.
-		latest := slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
+		stages = append(stages, slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
 			return t.Added == "" && slices.ContainsFunc(stage, func(later cases.TaskView) bool {
 				isReplaced := later.Holder.Unit == t.Holder.Unit || t.ClosedFor() == procedure.DropUnneeded
 				return later.Added == "" && isReplaced && later.Round > t.Round
 			})
-		})
+		}))
+	}
+	return stages
+}
+
+// tallyStages returns one sentence per stage that counts its answers by label. It covers consultations, and stages with three or
+// more tasks.
+func tallyStages(tasks []cases.TaskView) (all []string) {
+	for _, stage := range latestByStage(tasks) {
 		var counts []string
-		for _, same := range groupBy(latest, answerLabel) {
+		for _, same := range groupBy(stage, answerLabel) {
 			counts = append(counts, fmt.Sprintf("%s %d", answerLabel(same[0]), len(same)))
 		}
-		if len(latest) >= 3 || len(counts) > 1 && stage[0].Sign == "collect" {
+		if len(stage) >= 3 || stage[0].Sign == procedure.Collect {
 			all = append(all, stage[0].Title+"："+strings.Join(counts, "，"))
+		}
+	}
+	return all
+}
+
+// listObjections returns a line for each objection or refusal that its unit has not replaced by a later answer.
+func listObjections(tasks []cases.TaskView) (all []line) {
+	for _, t := range slices.Concat(latestByStage(tasks)...) {
+		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
+		isAgainst := t.Answer == procedure.Object || option.Danger
+		if t.State == record.TaskDone && isAgainst && t.Stage != procedure.ConfirmationStage {
+			text := t.Holder.UnitName + "（" + t.Title + "）：" + describeOutcome(t) + "\n" + t.Opinion
+			all = append(all, line{Title: "不同意见", Text: strings.TrimSpace(text)})
 		}
 	}
 	return all

@@ -1,6 +1,14 @@
 package remedy
 
-import "gongzhi/procedure"
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+)
 
 // shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages deal with one letter.
 func shownFields(p procedure.Procedure) map[string][]string {
@@ -16,4 +24,46 @@ func shownFields(p procedure.Procedure) map[string][]string {
 		shows[stage.Name] = letter
 	}
 	return shows
+}
+
+// brief shows the tasks of a 投诉 the 质疑 that it follows: what was challenged, the answer, and whether the 投诉 is in time.
+func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+	f, err := Parse(in.Form)
+	if err != nil || f.Challenge == "" || in.Stage == "" {
+		return b, err
+	}
+	filed, err := i.Filed(ctx, f.Challenge)
+	if err != nil || filed == nil || filed.Kind != purchase.Challenge {
+		return b, err
+	}
+	challenge, err := Parse(filed.Form)
+	if err != nil || challenge.Purchase != f.Purchase {
+		return b, err
+	}
+	s, err := procedure.ReadState(ctx, i, f.Challenge, Fold)
+	if err != nil {
+		return b, err
+	}
+	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, purchase.PackID)
+	if err != nil {
+		return b, err
+	}
+	b.Headline = "此前的质疑：" + challenge.Received.Long() + "收到"
+	b.Note = fmt.Sprintf("%s：%s\n%s", challenge.About.Title(), challenge.Points, s.describeRuling())
+	answerBy, complainBy := complaintPeriod(challenge.Received, pack, cal)
+	period := fmt.Sprintf("质疑的答复期到%s，投诉最迟在%s提起", answerBy.Long(), complainBy.Long())
+	if f.Received.After(complainBy) {
+		b.Findings.Warn("remedy.late", "received", "投诉已过期限：%s", period)
+	} else {
+		b.Findings.Fine("remedy.in_time", "received", "投诉没有过期限：%s", period)
+	}
+	return b, nil
+}
+
+// describeRuling returns the answer to a 质疑 with its day and its reasons, or says that there is none.
+func (s State) describeRuling() string {
+	if s.Ruling == nil {
+		return "质疑还没有答复。"
+	}
+	return strings.TrimSpace(calendar.DateOf(s.Ruling.At).Long() + "答复：" + replyTexts[s.Ruling.Answer] + s.Reasons)
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 type intake struct {
@@ -30,7 +31,7 @@ func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce), Corrections: correctionRules(),
-		Matter: describeMatter, Shows: shownFields(i.definition()),
+		Matter: describeMatter, Shows: shownFields(i.definition()), Brief: i.brief,
 	}
 }
 
@@ -208,8 +209,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, 
 	if err != nil {
 		return err
 	}
-	answered, _ := cal.AddWorkdays(old.Received, int(pack.Figures["challenge_answer"].Value))
-	end, _ := cal.AddWorkdays(answered, int(pack.Figures["complaint"].Value))
+	answered, end := complaintPeriod(old.Received, pack, cal)
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
 		k.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
@@ -217,6 +217,13 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, 
 		k.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
 	}
 	return nil
+}
+
+// complaintPeriod returns the last day for the answer to a 质疑 that was received on a day, and the last day for a 投诉 about it.
+func complaintPeriod(received calendar.Date, pack rules.Pack, cal *calendar.Calendar) (answerBy, complainBy calendar.Date) {
+	answerBy, _ = cal.AddWorkdays(received, int(pack.Figures["challenge_answer"].Value))
+	complainBy, _ = cal.AddWorkdays(answerBy, int(pack.Figures["complaint"].Value))
+	return answerBy, complainBy
 }
 
 // File returns the filing and the title of a remedy, as a child of its purchase. For a 质疑, the facts say whether it is in time and

@@ -373,3 +373,17 @@ func TestTasksPointOutAnOutsider(t *testing.T) {
 		require.Equal(t, want, said)
 	}
 }
+
+func TestAComplaintShowsItsChallengeWithTheAnswerAndTheLastDay(t *testing.T) {
+	left := procedure.Left{Stage: Answer.Name, Answer: procedure.Object}
+	w := world{t: t, more: []procedure.Event{procedure.NewEvent(procedure.StageLeft, day(t, "2026-11-05").Start(), procedure.SystemEngine, "", left)}}
+	for received, want := range map[string]string{"2026-12-02": "remedy.in_time", "2026-12-03": "remedy.late"} {
+		form, err := json.Marshal(Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", Received: day(t, received)})
+		require.NoError(t, err)
+		b, err := ComplaintIntake(w).Brief(t.Context(), procedure.Briefing{Stage: "review", Form: form})
+		require.NoError(t, err)
+		require.Equal(t, "此前的质疑：2026年11月2日（周一）收到", b.Headline)
+		require.Contains(t, b.Note, "2026年11月5日（周四）答复：质疑不成立。")
+		require.Equal(t, want, b.Findings[0].Code)
+	}
+}

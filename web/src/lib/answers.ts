@@ -1,4 +1,5 @@
 import type { Task } from "../api/types";
+import { confirmationStage } from "./stages";
 
 /** The symbol and label of each answer status. Symbols differ because printouts have no colour. */
 export const marks = {
@@ -76,6 +77,10 @@ export function answersByStage(tasks: Task[]): StageAnswers[] {
 /** Whether a stage has enough answers to be shown as dots. */
 export const isMany = (h: StageAnswers) => h.tasks.length >= 3;
 
+/** Whether the answers of a stage are counted, so that consent can be told from silence: it asks several, or somebody was silent. */
+export const isCounted = (h: StageAnswers) =>
+  isMany(h) || h.tasks.some((t) => (t.sign && t.sign !== "any") || t.drop_cause === "silent");
+
 /** Whether one body has decided a later step since the answers of a stage came in. */
 export function isOvertaken(h: StageAnswers, all: Task[]): boolean {
   const last = Math.max(...h.tasks.map((t) => t.seq));
@@ -90,10 +95,41 @@ export function tally(tasks: Task[]): [Mark, number][] {
     .filter(([, n]) => n > 0);
 }
 
-/** The answers that a decider should read: objections and conditions first, then the newest. */
+/** The answers that a decider should read: objections and conditions first, then the newest. A counted consent needs words. */
 export function notableAnswers(all: StageAnswers[]): Task[] {
   const weight = (t: Task) => Object.keys(marks).indexOf(markOf(t));
+  const isNotable = (t: Task, h: StageAnswers) =>
+    t.opinion || markOf(t) !== "agreed" || (t.answer === "agree" && !isCounted(h));
   return all
-    .flatMap((h) => h.tasks.filter((t) => t.state === "done" && (t.opinion || markOf(t) !== "agreed")))
+    .flatMap((h) => h.tasks.filter((t) => t.state === "done" && isNotable(t, h)))
     .sort((a, b) => weight(a) - weight(b) || b.seq - a.seq);
+}
+
+/** What the others have answered, divided as the page of a task shows it. */
+export interface Heard {
+  objections: Task[];
+  /** Stages with an objection come first. */
+  counted: StageAnswers[];
+  remarks: Task[];
+  /** The answers that a later decision has settled. */
+  earlier: Task[];
+}
+
+/**
+ * Divides the answers of a case for the holder of a task. Whoever can refuse the case or send it back weighs all of them. Whoever
+ * carries a decision out needs only those given since. The opinion that heads the task is left out.
+ */
+export function divideAnswers(all: Task[], task: Task): Heard {
+  const stages = answersByStage(all).filter((h) => h.stage !== confirmationStage && h.tasks.some((t) => t.closed_at));
+  const decides = task.options.some((o) => o.answer === "object" || o.effect !== "forward");
+  const current = stages.filter((h) => decides || !isOvertaken(h, all));
+  const read = (of: StageAnswers[]) => notableAnswers(of).filter((t) => !t.opinion || t.opinion !== task.asked?.text);
+  const isAgainst = (t: Task) => markOf(t) === "against";
+  const isOpposed = (h: StageAnswers) => Number(h.tasks.some(isAgainst));
+  return {
+    objections: read(current).filter(isAgainst),
+    counted: current.filter(isCounted).sort((a, b) => isOpposed(b) - isOpposed(a)),
+    remarks: read(current).filter((t) => !isAgainst(t)),
+    earlier: read(stages.filter((h) => !current.includes(h))),
+  };
 }

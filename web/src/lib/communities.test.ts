@@ -10,3 +10,11 @@ it("writes many communities by street, and names those of a street that is not c
   expect(byStreet(codes.slice(0, 14), units, String)).toBe("共 14 个社区\n东：全部 12 个社区\n西：西0、西1");
   expect(byStreet(codes.slice(0, 12), units, String)).toBeUndefined();
 });
+
+it("writes few communities by street if one of them carries the name of its street", () => {
+  const units = [
+    { code: "a", parent: "东", level: "community", name: "东槐荫", own_name: "槐荫" },
+    { code: "b", parent: "西", level: "community", name: "b", own_name: "b" },
+  ] as Unit[];
+  expect(byStreet(["a", "b"], units, String)).toBe("共 2 个社区\n东：槐荫\n西：b");
+});

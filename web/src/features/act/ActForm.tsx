@@ -20,7 +20,7 @@ import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { ActionFields } from "./ActionFields";
 import { AnswerChoice } from "./AnswerChoice";
-import { defaultInput, formIsOptional, needsOpinion, proposedAnswer, takesForm } from "./actions";
+import { defaultInput, describeObstacle, formIsOptional, needsOpinion, proposedAnswer, takesForm } from "./actions";
 import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
@@ -209,6 +209,7 @@ export function ActForm({
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
   const labelOf = (offer: ActionOffer) =>
     preparing ? `交${task?.holder.role_name}签发` : (offer.button ?? offer.label);
+  const obstacle = isAnswer ? describeObstacle(offers) : undefined;
   const form = corrects && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
       <CorrectionForm
@@ -272,7 +273,7 @@ export function ActForm({
             props={{ detail, stage, answer: chosen?.answer, opinion, form: corrects ? correction.sent : undefined }}
           />
         )}
-        {informs && <OtherAnswers detail={detail} task={task} />}
+        {informs && task && <OtherAnswers detail={detail} task={task} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
         {atStage && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
@@ -361,9 +362,9 @@ export function ActForm({
             danger={chosen?.danger}
             htmlType="submit"
             loading={act.isPending}
-            disabled={uploading || isUnread}
+            disabled={uploading || isUnread || Boolean(obstacle)}
           >
-            {chosen ? labelOf(chosen) : "请先选择办理结果"}
+            {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}
             {task?.for ? ` · 代 ${task.for}` : ""}
           </Button>
         </div>

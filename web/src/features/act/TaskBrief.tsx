@@ -1,10 +1,11 @@
 import type { CaseDetail, Task } from "../../api/types";
+import { confirmationStage } from "../../lib/stages";
 import { AskedNote } from "./AskedNote";
 import { BriefFindings, BriefResult } from "./Brief";
 import { ChildResults } from "./ChildResults";
 import { FormChanges } from "./FormChanges";
 import { SetValues } from "./SetValues";
-import { TaskRequest } from "./TaskContext";
+import { OpposingAnswers, TaskRequest } from "./TaskContext";
 import { TaskFacts } from "./TaskFacts";
 
 interface Props {
@@ -14,7 +15,7 @@ interface Props {
   withForm: boolean;
 }
 
-/** What the decision of a task needs, as the server has named it: the result or the matter, findings, and what has changed. */
+/** What the decision of a task needs, objections first: the result or the matter, findings, and what has changed. */
 export function TaskBrief({ detail, task, withForm }: Props) {
   const brief = task.brief ?? {};
   const stage = detail.procedure.stages.find((s) => s.name === task.stage);
@@ -24,6 +25,7 @@ export function TaskBrief({ detail, task, withForm }: Props) {
     <>
       {task.asked && <AskedNote asked={task.asked} detail={detail} />}
       <TaskRequest task={task} />
+      {task.stage !== confirmationStage && <OpposingAnswers detail={detail} task={task} />}
       <BriefResult brief={brief} />
       {detail.procedure.defined && <ChildResults detail={detail} />}
       <BriefFindings brief={brief} />

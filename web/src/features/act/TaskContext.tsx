@@ -7,7 +7,7 @@ import { CorrectLink } from "../../components/CorrectLink";
 import { labelled } from "../../components/Papers";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
-import { answersByStage, isMany, isOvertaken, markOf, notableAnswers } from "../../lib/answers";
+import { divideAnswers, markOf } from "../../lib/answers";
 import { dueToday, hourOf, shortDay } from "../../lib/dates";
 import { postFor } from "../../lib/posts";
 
@@ -19,7 +19,7 @@ export function TaskRequest({ task }: { task: Task }) {
   return (
     <section className="act-request" aria-label="请您办什么">
       {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
-      {task.does}。
+      {task.does}。{!due && !task.optional && task.expected && `没有期限，预计在${shortDay(task.expected)}以前办完。`}
       {late && (
         <span className="act-late">
           {task.left?.text.includes("超期") ? task.left.text : "已超期"}
@@ -69,26 +69,40 @@ export function ActingPost({ task }: { task: Task }) {
 
 const shown = 3;
 
-/**
- * What the others have said. No objection and no condition is folded away, unless a result stands above that has overtaken them.
- * The opinion that heads the task is not repeated.
- */
-export function OtherAnswers({ detail, task }: { detail: CaseDetail; task?: Task }) {
-  const heard = answersByStage(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
-  const said = notableAnswers(heard).filter((t) => !t.opinion || t.opinion !== task?.asked?.text);
-  const counted = heard.filter((h) => isMany(h) && !isOvertaken(h, detail.tasks));
-  const isSettled = Boolean(task?.brief?.tables?.length);
-  const first = Math.max(shown, said.filter((t) => markOf(t) !== "agreed").length);
-  if (said.length === 0 && (isSettled || counted.length === 0)) {
+interface AnswersProps {
+  detail: CaseDetail;
+  task: Task;
+}
+
+/** The objections and refusals that still bear on a task. None is folded away. */
+export function OpposingAnswers({ detail, task }: AnswersProps) {
+  const { objections } = divideAnswers(detail.tasks, task);
+  if (objections.length === 0) {
     return null;
   }
-  if (isSettled) {
-    return (
-      <details>
-        <summary>前面环节的意见 {said.length} 条</summary>
-        <Voices of={said} />
-      </details>
-    );
+  return (
+    <section className="said opposed" aria-label="不同意见">
+      <h3>有 {objections.length} 条不同意见</h3>
+      <Voices of={objections} />
+    </section>
+  );
+}
+
+/** What else the others have said. No condition is folded away, unless a result stands above or a later decision has settled it. */
+export function OtherAnswers({ detail, task }: AnswersProps) {
+  const { counted, remarks, earlier } = divideAnswers(detail.tasks, task);
+  const hasResult = Boolean(task.brief?.tables?.length);
+  const conditions = remarks.filter((t) => markOf(t) !== "agreed").length;
+  const first = hasResult ? 0 : Math.max(shown, conditions);
+  const [open, folded] = [remarks.slice(0, first), [...remarks.slice(first), ...earlier]];
+  const rest = folded.length > 0 && (
+    <details>
+      <summary>{open.length > 0 ? `还有 ${folded.length} 条` : `前面环节的意见 ${folded.length} 条`}</summary>
+      <Voices of={folded} />
+    </details>
+  );
+  if (open.length + counted.length === 0) {
+    return rest;
   }
   return (
     <section className="said" aria-label="别人怎么说">
@@ -96,13 +110,8 @@ export function OtherAnswers({ detail, task }: { detail: CaseDetail; task?: Task
       {counted.map((h) => (
         <AnswerDots key={h.stage} of={h} />
       ))}
-      <Voices of={said.slice(0, first)} />
-      {said.length > first && (
-        <details>
-          <summary>还有 {said.length - first} 条</summary>
-          <Voices of={said.slice(first)} />
-        </details>
-      )}
+      {open.length > 0 && <Voices of={open} />}
+      {rest}
     </section>
   );
 }

@@ -176,3 +176,45 @@ it("does not offer an answer that a correction replaces", () => {
   expect(pane({ actions: [offer, redo] })).toContain("重新填写");
   expect(pane({ actions: [offer, { ...redo, replaced: true }] })).not.toContain("重新填写");
 });
+
+const answered = (seq: number, unit_name: string, more: object) => ({
+  ...{ id: `a${seq}`, seq, round: 1, state: "done", closed_at: objection.at, options: [] },
+  ...{ stage: `s${seq}`, title: `环节${seq}`, answer: "agree", label: "同意", holder: { unit: unit_name, unit_name } },
+  ...more,
+});
+const heard = [
+  answered(1, "东湖街道", { sign: "collect", answer: "object", label: "不同意", opinion: "人手不够" }),
+  answered(2, "新华社区", { sign: "collect" }),
+  answered(3, "柳岸社区", { sign: "collect", state: "closed", answer: undefined, label: undefined }),
+  answered(4, "准入办", { opinion: "已汇总" }),
+];
+
+it("puts an objection before all else, also above a form, and tells consent from silence", () => {
+  const deciding = { ...task, options: [{ answer: "object", effect: "stop" }], brief: { headline: "结果" } };
+  const text = pane({ tasks: [...heard, deciding] });
+  expect(text).toMatch(/有1条不同意见东湖街道·环节1：不同意人手不够结果/);
+  expect(text).toMatch(/环节21家同意1.*环节31家没有答复1/);
+  const withForm = { procedure: { stages }, actions: [{ ...offer, needs: { form: true } }] };
+  expect(pane({ ...withForm, tasks: [...heard, deciding] })).toMatch(/人手不够.*正在打开申请表/);
+});
+
+it("folds what a later decision has settled for whoever carries it out", () => {
+  const text = pane({ tasks: [...heard, task] });
+  expect(text).toMatch(/别人怎么说准入办·环节4：同意已汇总还有1条东湖街道/);
+  expect(text).not.toContain("不同意见");
+});
+
+it("says on the button why no answer can be given", () => {
+  const text = pane({ actions: [{ ...offer, allowed: false, why_not: "宋立新正在更正「经费」，会影响这一步。" }] });
+  expect(text).toMatch(/还不能办：宋立新正在更正「经费」$/);
+});
+
+it("shows only the notes on accounts that will stop a coming step", () => {
+  const text = pane({ account_notes: [{ text: "重置过密码" }, { text: "计票以前核实", blocks: true }] });
+  expect(text).toContain("计票以前核实");
+  expect(text).not.toContain("重置过密码");
+});
+
+it("names the expected day of a task without a deadline", () => {
+  expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("预计在2020年9月16日（周三）以前办完");
+});

@@ -56,9 +56,9 @@ export function TaskPane({ detail, task, onDone, onClose, onward, untitled }: Pr
           {latest.for && <ActingTag who={latest.for} />}
         </h2>
       )}
-      {detail.account_notes?.map((note) => (
-        <Alert key={note.text} type="warning" showIcon title={note.text} />
-      ))}
+      {detail.account_notes?.map(
+        (note) => note.blocks && <Alert key={note.text} type="warning" showIcon title={note.text} />,
+      )}
       {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
       {blocked && (
         <Alert

@@ -120,3 +120,12 @@ export function needsOpinion(offers: Pick<ActionOffer, "allowed" | "needs">[]): 
   const needs = new Set(offers.filter((o) => o.allowed).map((o) => Boolean(o.needs.opinion)));
   return needs.size > 1 ? undefined : needs.has(true);
 }
+
+/** The text of the button while no answer can be given, with the first clause of the reason. Undefined if one can. */
+export function describeObstacle(offers: ActionOffer[]): string | undefined {
+  if (offers.some((o) => o.allowed)) {
+    return undefined;
+  }
+  const [reason] = (offers[0]?.why_not ?? "").split(/[，。；：]/);
+  return reason ? `还不能办：${reason}` : "还不能办";
+}

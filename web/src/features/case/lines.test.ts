@@ -90,5 +90,7 @@ it("does not say that the clerk has raised a supplier's challenge", () => {
   const data = { kind: "purchase-challenge", name: "采购质疑", case: "ZY-1" };
   const lines = linesOf([event(1, "child.opened", { actor, data })]);
   expect(lines.map(shortTextOf)).toEqual(["收到供应商的采购质疑"]);
-  expect(lines.map(textOf)).toEqual(["收到供应商的采购质疑（ZY-1），由 李四 录入。"]);
+  expect(lines.map(textOf)).toEqual(["收到供应商的采购质疑（ZY-1），由 李四 登记。"]);
+  const online = linesOf([event(1, "child.opened", { actor: { ...actor, name: "安康", role: "supplier" }, data })]);
+  expect(online.map(textOf)).toEqual(["收到供应商的采购质疑（ZY-1），由 安康 在网上提出。"]);
 });

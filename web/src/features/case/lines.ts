@@ -181,7 +181,8 @@ const isSuppliersLetter = (e: EventView) =>
 export function textOf({ event, count }: Line): string {
   if (count === 1 && isSuppliersLetter(event)) {
     const { name, case: number } = payloadOf(event);
-    return `收到供应商的${name}（${number}），由 ${actorTitle(event.actor)} 录入。`;
+    const how = event.actor.role === "supplier" ? "在网上提出" : "登记";
+    return `收到供应商的${name}（${number}），由 ${actorTitle(event.actor)} ${how}。`;
   }
   if (count === 1) {
     return event.text;

@@ -81,6 +81,7 @@ it("names the usual steps that lie ahead, with their planned days or their posts
       step("again", "ahead", { exception: true }),
       step("decide", "ahead"),
     ],
+    edges: [],
   } as never;
   const days = [{ stage: "open", day: "2020-09-16", state: "coming" }] as never;
   expect(nextSteps(graph, days).map((s) => `${s.id} ${s.note}`)).toEqual([
@@ -88,4 +89,15 @@ it("names the usual steps that lie ahead, with their planned days or their posts
     "decide 街道",
   ]);
   expect(shareDone(graph, { name: "采购", state: "current" })).toBe(1.5 / 4);
+});
+
+it("does not announce the steps to which only an escalation leads", () => {
+  const steps = ["local", "street", "dispatch", "callback", "end"].map((id) => ({
+    ...{ id, kind: id === "end" ? "end" : "task" },
+    mark: { state: id === "local" ? "current" : "ahead" },
+  }));
+  const edges = ["local street", "local callback", "street dispatch", "dispatch callback", "callback end"]
+    .map((pair) => pair.split(" "))
+    .map(([from, to]) => ({ from, to }));
+  expect(nextSteps({ steps, edges } as never, []).map((s) => s.id)).toEqual(["callback"]);
 });

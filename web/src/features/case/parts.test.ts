@@ -96,8 +96,10 @@ it("does not announce the steps to which only an escalation leads", () => {
     ...{ id, kind: id === "end" ? "end" : "task" },
     mark: { state: id === "local" ? "current" : "ahead" },
   }));
-  const edges = ["local street", "local callback", "street dispatch", "dispatch callback", "callback end"]
-    .map((pair) => pair.split(" "))
-    .map(([from, to]) => ({ from, to }));
-  expect(nextSteps({ steps, edges } as never, []).map((s) => s.id)).toEqual(["callback"]);
+  const listNext = (...answers: string[][]) => {
+    const edges = answers.map(([from, label]) => ({ from, label, to: "callback" }));
+    return nextSteps({ steps, edges } as never, []).map((s) => s.id);
+  };
+  expect(listNext(["local", "已办好"], ["dispatch", "已办好"])).toEqual(["callback"]);
+  expect(listNext(["local", "终止"], ["dispatch", "已办好"])).toEqual(["street", "dispatch", "callback"]);
 });

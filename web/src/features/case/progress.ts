@@ -17,34 +17,28 @@ export function shareDone(graph: ServerGraph, phase: ServerGraph["phases"][numbe
   return steps.reduce((sum, s) => sum + (weights[s.mark?.state ?? ""] ?? 0), 0) / Math.max(1, steps.length);
 }
 
-/** Whether a case can get from one step to a good end without passing another, on the usual steps alone. */
-function canAvoid({ steps, edges }: ServerGraph, from: ServerStep, avoided: ServerStep): boolean {
-  const reached = new Set([from]);
-  for (const step of reached) {
-    const onward = edges.filter((e) => e.from === step.id && !e.back).map((e) => e.to);
-    for (const next of steps.filter((s) => onward.includes(s.id) && !s.exception && s !== avoided)) {
-      reached.add(next);
-    }
-  }
-  return [...reached].some((s) => s.kind === "end");
+/**
+ * Leaves out the steps that only an escalation reaches. These lie between a step and the target of one of its answers, and one of
+ * them can give the same answer with the same target.
+ */
+function dropEscalations(steps: ServerStep[], edges: ServerGraph["edges"]): ServerStep[] {
+  const place = (id: string) => steps.findIndex((s) => s.id === id);
+  const answers = edges.filter((e) => e.label && !e.back && place(e.from) >= 0);
+  const shortcuts = answers.filter((e) =>
+    answers.some((later) => later.to === e.to && later.label === e.label && place(later.from) > place(e.from)),
+  );
+  return steps.filter((_, i) => !shortcuts.some((e) => place(e.from) < i && i < place(e.to)));
 }
 
-/**
- * The next steps that somebody has to take, without those to which only some answers lead. A step that names its condition, runs
- * beside another or has a planned day is listed. Each has its planned day, or else the post that takes it.
- */
+/** The next steps that somebody has to take, each with its planned day, or else with the post that takes it. */
 export function nextSteps(graph: ServerGraph, days: Day[]): { id: string; title: string; note: string }[] {
   const reached = graph.steps.map((s) => isUsual(s) && s.mark?.state !== "ahead").lastIndexOf(true);
-  const from = graph.steps[reached];
-  const plannedDay = (s: ServerStep) => days.find((d) => d.state === "coming" && s.stages?.includes(d.stage ?? ""));
-  const isExpected = (s: ServerStep) => s.when || s.group || plannedDay(s) || !from || !canAvoid(graph, from, s);
-  const steps = graph.steps
-    .slice(reached + 1)
-    .filter((s) => isUsual(s) && s.kind === "task" && isExpected(s))
+  const onward = graph.steps.slice(Math.max(reached, 0)).filter(isUsual);
+  const steps = dropEscalations(onward, graph.edges)
+    .filter((s) => s.mark?.state === "ahead" && s.kind === "task")
     .slice(0, 4)
-    .map((step) => {
-      const { id, title, who = "", when } = step;
-      const planned = plannedDay(step);
+    .map(({ id, title, stages, who = "", when }) => {
+      const planned = days.find((d) => d.state === "coming" && stages?.includes(d.stage ?? ""));
       const note = planned ? describeDay(planned) : [when, who].filter(Boolean).join("：");
       return { id, title, note, day: planned?.day ?? "" };
     });

@@ -81,6 +81,9 @@ export const isMany = (h: StageAnswers) => h.tasks.length >= 3;
 export const isCounted = (h: StageAnswers) =>
   isMany(h) || h.tasks.some((t) => (t.sign && t.sign !== "any") || t.drop_cause === "silent");
 
+/** Whether somebody has answered against the matter in a stage. */
+export const isOpposed = (h: StageAnswers) => h.tasks.some((t) => markOf(t) === "against");
+
 /** Whether one body has decided a later step since the answers of a stage came in. */
 export function isOvertaken(h: StageAnswers, all: Task[]): boolean {
   const last = Math.max(...h.tasks.map((t) => t.seq));
@@ -125,10 +128,9 @@ export function divideAnswers(all: Task[], task: Task): Heard {
   const current = stages.filter((h) => decides || !isOvertaken(h, all));
   const read = (of: StageAnswers[]) => notableAnswers(of).filter((t) => !t.opinion || t.opinion !== task.asked?.text);
   const isAgainst = (t: Task) => markOf(t) === "against";
-  const isOpposed = (h: StageAnswers) => Number(h.tasks.some(isAgainst));
   return {
     objections: read(current).filter(isAgainst),
-    counted: current.filter(isCounted).sort((a, b) => isOpposed(b) - isOpposed(a)),
+    counted: current.filter(isCounted).sort((a, b) => Number(isOpposed(b)) - Number(isOpposed(a))),
     remarks: read(current).filter((t) => !isAgainst(t)),
     earlier: read(stages.filter((h) => !current.includes(h))),
   };

@@ -4,12 +4,17 @@ import { StateTag } from "../../components/Tags";
 
 const listed = 6;
 
-/** How the cases that this one has opened, such as votes, have ended. The latest come first. */
+/**
+ * How the cases that this one has opened, such as votes, have ended. The latest come first. A built-in procedure has its own brief,
+ * so it shows them only when one has ended since its last answer.
+ */
 export function ChildResults({ detail }: { detail: CaseDetail }) {
   const ended = (detail.family?.children ?? [])
     .filter((c) => c.closed_at)
     .sort((a, b) => Date.parse(b.closed_at ?? "") - Date.parse(a.closed_at ?? ""));
-  if (ended.length === 0) {
+  const lastEnd = Date.parse(ended[0]?.closed_at ?? "");
+  const isAnsweredSince = detail.tasks.some((t) => t.state === "done" && Date.parse(t.closed_at ?? "") > lastEnd);
+  if (ended.length === 0 || (isAnsweredSince && !detail.procedure.defined)) {
     return null;
   }
   const item = (c: (typeof ended)[number]) => (

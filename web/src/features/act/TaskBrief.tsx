@@ -27,7 +27,7 @@ export function TaskBrief({ detail, task, withForm }: Props) {
       <TaskRequest task={task} />
       {task.stage !== confirmationStage && <OpposingAnswers detail={detail} task={task} />}
       <BriefResult brief={brief} />
-      {detail.procedure.defined && <ChildResults detail={detail} />}
+      <ChildResults detail={detail} />
       <BriefFindings brief={brief} />
       {task.values && <SetValues detail={detail} task={task} />}
       <TaskFacts detail={detail} named={brief.fields ?? []} edited={withForm ? edited : []} withoutMatter={hasResult} />

@@ -218,3 +218,11 @@ it("shows only the notes on accounts that will stop a coming step", () => {
 it("names the expected day of a task without a deadline", () => {
   expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("预计在2020年9月16日（周三）以前办完");
 });
+
+it("shows the ended children of a built-in procedure until somebody answers", () => {
+  const children = [{ number: "V1", title: "选举", state: "completed", closed_at: objection.at, result: "张三当选" }];
+  const builtIn = { procedure: { ...detailOf({}).procedure, defined: false }, family: { children } };
+  const later = { ...task, id: "t0", state: "done", closed_at: "2027-06-01T09:00:00+08:00" };
+  expect(pane(builtIn)).toContain("张三当选");
+  expect(pane({ ...builtIn, tasks: [later, task] })).not.toContain("张三当选");
+});

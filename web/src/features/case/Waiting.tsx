@@ -3,7 +3,7 @@ import type { CaseProps } from "../../app/feature";
 import { AnswerDots } from "../../components/AnswerDots";
 import { Fold } from "../../components/Fold";
 import { DueTag, HolderTag } from "../../components/Tags";
-import { answersByStage, counter, isMany, isOpen, markLabel, tally } from "../../lib/answers";
+import { answersByStage, counter, isCounted, isMany, isOpen, isOpposed, markLabel, tally } from "../../lib/answers";
 import { moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
 import { roundNote } from "../../lib/stages";
@@ -11,9 +11,12 @@ import { roundNote } from "../../lib/stages";
 /** Up to this many answers of a running stage are shown at once. */
 const unfolded = 12;
 
-/** The stages that ask many: how they have answered, counted. The first that still runs is open. */
+/**
+ * The stages that ask many, and the hearings with an objection: how they have answered, counted.
+ * The first that still runs is open.
+ */
 export function Answers({ detail }: CaseProps) {
-  const stages = answersByStage(detail.tasks).filter(isMany);
+  const stages = answersByStage(detail.tasks).filter((h) => isMany(h) || (isCounted(h) && isOpposed(h)));
   const running = stages.find((h) => h.tasks.some(isOpen) && h.tasks.length <= unfolded);
   return stages.map((h) => {
     const counts = tally(h.tasks).map(([mark, n]) => `${markLabel(mark, h.tasks)} ${n} ${counter(h.tasks)}`);

@@ -145,6 +145,7 @@ func pruneEmpty(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		kept := map[string]any{}
+		//workflowcheck:ignore it fills a map
 		for name, inner := range v {
 			if inner = pruneEmpty(inner); inner != nil {
 				kept[name] = inner

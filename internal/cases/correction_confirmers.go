@@ -134,6 +134,8 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "改动了已经公布的内容"
 	case len(a.Letters) > 0:
 		return "改动了已经出具的文书"
+	case slices.ContainsFunc(slips, slip.replacesRequiredFile):
+		return "换掉了办理时必须上传的文件"
 	case slices.ContainsFunc(slips, a.isToldToResident):
 		return "改动了已经告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !isStaff(s.entry.Actor) }):
@@ -142,6 +144,12 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
+}
+
+// replacesRequiredFile reports whether s is in a file that its answer had to bring, such as the plan on which people vote.
+func (s slip) replacesRequiredFile() bool {
+	option, _ := procedure.Stage{Options: s.entry.task.Options}.Option(s.entry.task.Answer)
+	return option.Attachment && len(s.wrongFiles) > 0
 }
 
 // isToldToResident reports whether s is in an opinion that a resident reads.

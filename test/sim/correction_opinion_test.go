@@ -144,6 +144,10 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 		body := Object{"opinions": []cases.RightOpinion{wrong}, "reason": "传错了。"}
 		require.True(t, by.Post(path, body).Says("attachment.required"))
 		body["files"] = []string{by.Attach()}
+		var preview cases.CorrectionPreview
+		by.Post(path+"/preview", body).Must().Into(&preview)
+		require.Len(t, preview.Confirmers, 1)
+		require.Equal(t, "换掉了办理时必须上传的文件", preview.Confirmers[0].Why)
 		by.Post(path, body).Must()
 		w.Observe()
 		confirmCorrection(c)

@@ -12,6 +12,9 @@ import (
 
 // Form is the application. The street files its need and budget; later stages add the other fields. Money is in fen.
 type Form struct {
+	// Version selects the steps: from 2 on, or those of the first version for a filing without it.
+	Version int `json:"version,omitempty"`
+
 	Title       string        `json:"title"`
 	Item        string        `json:"item"` // 采购品目
 	Nature      string        `json:"nature"`
@@ -138,6 +141,7 @@ type Checked struct {
 
 // Facts holds what the workflow decides on: no names.
 type Facts struct {
+	Version     int             `json:"version,omitempty"` // see Form.Version
 	Title       string          `json:"title"`
 	Host        string          `json:"host"` // the street, as its notices are signed
 	Communities []string        `json:"communities"`
@@ -177,7 +181,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts extracts from the form the facts that the workflow decides on. street is the buyer's name, which signs the notices.
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
-	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
+	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.OpenAt, facts.FinalUntil = f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)

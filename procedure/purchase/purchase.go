@@ -159,7 +159,7 @@ func Procedure() procedure.Procedure {
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
-		FieldRules: procedure.FieldRules{Early: scoringFields,
+		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,
 	}

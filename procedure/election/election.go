@@ -195,7 +195,7 @@ func Procedure() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
 		Graph: flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true,
-		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
+		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields(), Fixed: []string{"version"}},
 	}
 }
 

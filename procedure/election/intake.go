@@ -209,7 +209,8 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	}
 	facts := Facts{
 		Title: f.caseTitle(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
-		Day: f.Day, Days: daysByStep(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
+		Version: f.Version,
+		Day:     f.Day, Days: daysByStep(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.needsPreselection(pack.Values()), Next: f.Next, Replace: len(f.nominatedOrganisers()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.staffWithDuty(WriterFor)), Staff: len(f.Staff) - len(f.staffWithDuty(WriterFor)),
 		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),

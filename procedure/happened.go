@@ -39,7 +39,7 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	case o.Effect != Forward, o.To != nil, o.Opens != nil, o.Joins, o.Revises, o.Resident != "":
 		return false
 	case onPaper:
-		return o.Answer == Submit || o.Answer == Publish
+		return o.Answer == Submit || o.Answer == Publish || o.Requires != ""
 	case o.Requires != "", slices.Contains(s.Writes, Application), len(s.Writes) > 0 && len(s.Asks) == 0:
 		return false
 	}

@@ -72,14 +72,15 @@ func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	return d.checkActsForHolder(*t, c)
 }
 
-// checkActsForHolder refuses c unless its actor holds the task or is the holder's deputy. It makes four exceptions: an operator may
+// checkActsForHolder refuses c unless its actor holds the task or is the holder's deputy. It makes five exceptions: an operator may
 // transfer any task (改派), an administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it,
-// and a resident may give the answers that are open to residents.
+// a resident may give the answers that are open to residents, and the system that of a stage with EndsWhenReady.
 func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.IsHeldBy(c.Actor),
 		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
 		c.Action == ActTransfer && c.Actor.Role == Admin && c.Leaver != "" && c.Leaver == t.Holder.User,
+		c.Action == ActAnswer && c.Actor == SystemEngine && t.Stage.EndsWhenReady,
 		c.Action == ActRead && t.Owner != nil && t.Owner.IsHeldBy(c.Actor),
 		c.Action == ActAnswer && c.Actor.Role == Resident && slices.ContainsFunc(t.Answers(), func(o Option) bool {
 			return o.Answer == c.Answer && (o.Applicant || o.IsCallBack() && d.Initiator.Role == Resident)

@@ -84,6 +84,10 @@ type Procedure struct {
 	Stages   []Stage  `json:"stages"`
 	// Graph is its flowchart. It is shared, and must not be changed.
 	Graph *Graph `json:"-"`
+	// Second is what differs in version 2 of its steps; nil: no declaration does.
+	Second *SecondSteps `json:"-"`
+	// NoAddedSigners: its tasks offer no 前加签 and 后加签, because the law names everybody who signs.
+	NoAddedSigners bool `json:"-"`
 	// DoneNeedsAnswer makes its DayPlan show a stage that closed without an answer as not done.
 	DoneNeedsAnswer bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).

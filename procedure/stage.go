@@ -98,6 +98,9 @@ type Stage struct {
 	// CanTakeBack: an answer can be taken back also when its round has ended, while nobody of the next step has acted. The workflow asks
 	// such a stage as a step of its own in a Chain, and not as the last one.
 	CanTakeBack bool `json:"recall,omitempty"`
+	// EndsWhenReady: its only answer decides nothing, and says that the work of Option.Requires is done. The server gives it in the
+	// system's name as soon as that is so.
+	EndsWhenReady bool `json:"-"`
 
 	// Whether the case waits for it.
 

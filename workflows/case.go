@@ -50,7 +50,7 @@ func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing 
 	if err != nil {
 		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := openCase(ctx, def, filing, facts)
+	c := openCase(ctx, def.ForFiling(filing), filing, facts)
 	c.OnAmend(read)
 	c.encodeFacts = func() json.RawMessage {
 		encoded, _ := json.Marshal(matter) // they were decoded from JSON

@@ -104,8 +104,11 @@ func (m Loaded) answerActions(t record.Task) (actions []Action) {
 func (m Loaded) TaskActions(t record.Task) []Action {
 	m = m.withSnapshot()
 	transferred, shared := m.privateFieldNotes(t)
-	return append(m.answerActions(t), m.reassignAction(t, procedure.ActTransfer, transferred), m.reassignAction(t, procedure.ActDelegate, shared),
-		m.reassignAction(t, procedure.ActAddBefore, shared), m.reassignAction(t, procedure.ActAddAfter, shared),
+	actions := append(m.answerActions(t), m.reassignAction(t, procedure.ActTransfer, transferred), m.reassignAction(t, procedure.ActDelegate, shared))
+	if !m.proc.NoAddedSigners {
+		actions = append(actions, m.reassignAction(t, procedure.ActAddBefore, shared), m.reassignAction(t, procedure.ActAddAfter, shared))
+	}
+	return append(actions,
 		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.markReadAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
 }
 

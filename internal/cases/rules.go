@@ -22,14 +22,14 @@ func (s *Service) WithDistrictRules(ctx context.Context, district string, list .
 	return under, err
 }
 
-// applyPinnedRules returns m with the periods and legal bases that were in force when its case was filed.
+// applyPinnedRules returns m with the steps, periods and legal bases that were in force when its case was filed.
 func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err error) {
 	if m.proc.Pack == "" {
 		return m, nil
 	}
 	m.filed, err = s.pinnedRules.get(m.Case, func() (procedure.Filing, error) { return s.Filed(ctx, m.Case.Number) })
 	if err == nil {
-		m.proc, err = m.proc.Under(m.filed)
+		m.proc, err = m.proc.ForFiling(m.filed).Under(m.filed)
 	}
 	return m, err
 }

@@ -29,7 +29,8 @@ type pinnedKey struct {
 	filed  int64
 }
 
-// get returns the rules that kase was filed with, as a Filing with only Pack, Figures and Sources. A cache miss calls read.
+// get returns the rules that kase was filed with, as a Filing with only Pack, Figures, Sources and the version of its steps. A cache
+// miss calls read.
 func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error)) (procedure.Filing, error) {
 	key := pinnedKey{kase.Number, kase.StartedAt.UnixMicro()}
 	c.mu.Lock()
@@ -40,6 +41,9 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	}
 	filed, err := read()
 	pinned := &procedure.Filing{Pack: filed.Pack, Figures: filed.Figures, Sources: filed.Sources}
+	if filed.HasSecondSteps() {
+		pinned.Facts = []byte(`{"version":2}`)
+	}
 	if err != nil || filed.Case == "" {
 		return *pinned, err
 	}

@@ -127,6 +127,11 @@ func (s *Service) sendReseat(ctx context.Context, c procedure.Command) error {
 		return err
 	}
 	key := "seat." + idempotency.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats)))
+	return s.sendAsSystem(ctx, key, c)
+}
+
+// sendAsSystem stores and sends a command that no user has given, once for a key. A refusal is stored, not returned.
+func (s *Service) sendAsSystem(ctx context.Context, key string, c procedure.Command) error {
 	stored, err := s.Store(ctx, idempotency.ForKey(key), record.Command{Command: c})
 	if err != nil || stored.State != record.CommandPending {
 		return err

@@ -1,0 +1,40 @@
+package cases
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// EndReadyTasks answers, in the system's name, the open tasks of a case whose stage has EndsWhenReady and whose answer nothing blocks.
+// A feature calls it after a piece of such a stage's work. It only logs a failure, because the holder can still answer the task.
+func (s *Service) EndReadyTasks(ctx context.Context, number string) {
+	if err := s.endReadyTasks(ctx, number); err != nil {
+		s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", number, "error", err)
+	}
+}
+
+func (s *Service) endReadyTasks(ctx context.Context, number string) error {
+	m, err := s.loadForActing(ctx, number, s.Reader.CurrentDesk)
+	if err != nil {
+		return err
+	}
+	for _, t := range m.Tasks {
+		stage, _ := m.proc.Stage(t.Stage)
+		if !stage.EndsWhenReady || t.State != record.TaskOpen || !isDecidingTask(t) {
+			continue
+		}
+		answer := stage.Options[0].Answer
+		if m.blockers[t.ID][answer].Why != nil {
+			continue
+		}
+		c := procedure.Command{Case: number, Task: t.ID, Action: procedure.ActAnswer, Answer: answer, Actor: procedure.SystemEngine, Head: m.Case.Seq}
+		if err := s.sendAsSystem(ctx, "ready."+idempotency.SubKey(t.ID, fmt.Sprint(c.Head)), c); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -41,7 +41,7 @@ type CorrectionRules struct {
 
 // Trigger selects corrections by what they change, and by how far the case has come.
 type Trigger struct {
-	Fields []string  // of the form
+	Fields []string  // of the form; in a Final also FilesOf a stage
 	Facts  []string  // members of the workflow's facts, by their JSON names
 	Once   Condition // nil: from the filing on
 }
@@ -171,5 +171,14 @@ func (p Procedure) IsEnteredAt(stage, field string) bool {
 	if t := p.findTable(field); t != nil {
 		return t.Stage == stage
 	}
-	return !slices.Contains(p.Computed, field) && slices.Contains(p.Writable(stage), field)
+	return p.IsTyped(field) && slices.Contains(p.Writable(stage), field)
 }
+
+// IsTyped reports whether people type a field, at whichever stage.
+func (p Procedure) IsTyped(field string) bool {
+	isVersion := field == VersionField && p.Definition == ""
+	return !isVersion && !slices.Contains(p.Computed, field)
+}
+
+// FilesOf returns the name under which a Trigger selects the files that were attached to an answer of a stage.
+func FilesOf(stage string) string { return "Files_" + stage }

@@ -155,7 +155,7 @@ func (p casePast) isEnteredAt(e entry, field string) bool {
 // isInherited reports whether a case that another one has opened can have a field only from there: people type it, but in no entry so far.
 func (p casePast) isInherited(field string) bool {
 	isTyped := func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, field) }
-	return p.Case.Parent != "" && !slices.Contains(p.proc.Computed, field) && !slices.ContainsFunc(p.entries, isTyped)
+	return p.Case.Parent != "" && p.proc.IsTyped(field) && !slices.ContainsFunc(p.entries, isTyped)
 }
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.

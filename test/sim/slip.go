@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongzhi/procedure"
 )
 
 // The property of corrections: a slip is caught at its entry, or its correction is refused as final, or the case ends as it does without
@@ -108,6 +110,9 @@ func (run *CleanRun) findTargets() {
 			t := Target{Procedure: string(c.Case.Kind), Field: v.field(), step: position, number: c.Number, value: v}
 			if c.driver.Coverage == NoCoverage {
 				t.Procedure, t.Field = generatedProcedure, fmt.Sprint(v.schema.Type, " ", v.schema.Format)
+			}
+			if v.path[0] == procedure.VersionField && c.driver.Coverage != NoCoverage {
+				continue
 			}
 			if s.task.Case != c.Number || slices.Contains(c.stage(s.task.Stage).Writes, v.path[0]) {
 				run.Targets = append(run.Targets, t)

@@ -80,7 +80,7 @@ func listWritable(p procedure.Procedure) []string {
 	}
 	slices.Sort(fields)
 	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool {
-		return slices.Contains(p.Computed, field) || strings.HasPrefix(field, procedure.TablePrefix) // a table is typed as its columns
+		return !p.IsTyped(field) || strings.HasPrefix(field, procedure.TablePrefix) // a table is typed as its columns
 	})
 }
 

@@ -80,6 +80,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 	}
 	place := func(s schema) uint { return uint(slices.Index(order, s.name)) } // a field of no section comes last
 	slices.SortStableFunc(root.Properties, func(a, b schema) int { return cmp.Compare(place(a), place(b)) })
+	root.Properties = slices.DeleteFunc(root.Properties, func(s schema) bool { return ui.Widgets[s.name] == procedure.WidgetHidden })
 	return formFormatter{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
 }
 

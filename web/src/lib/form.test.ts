@@ -46,6 +46,11 @@ describe("sections", () => {
     expect(sections.map((s) => s.title)).toEqual(["事项", "时间", "其他"]);
     expect(sections.flatMap((s) => s.fields).sort()).toEqual(Object.keys(schema.properties ?? {}).sort());
   });
+  it("leaves out a hidden field", () => {
+    const fields = sectionsOf(schema, { widgets: { fen: "hidden" } }).flatMap((s) => s.fields);
+    expect(fields).toContain("title");
+    expect(fields).not.toContain("fen");
+  });
   it("works without hints", () => expect(sectionsOf(schema, {})).toHaveLength(1));
 });
 

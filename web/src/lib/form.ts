@@ -29,7 +29,10 @@ export interface FormHints {
   sections?: { title: string; fields: string[]; collapsed?: boolean; help?: string; line?: string; summary?: string }[];
   /** What a field begins with, by the post of whoever fills it in. */
   by_role?: Record<string, Record<string, unknown>>;
-  /** By field. "none": another field's widget draws it. With ":frameless" a widget brings its own label and errors. */
+  /**
+   * By field. "none": another field's widget draws it. "hidden": it is sent with its default, and never shown. With
+   * ":frameless" a widget brings its own label and errors.
+   */
   widgets?: Record<string, string>;
   /** Widgets that replace those of `widgets` at a stage. */
   stage_widgets?: Record<string, Record<string, string>>;
@@ -76,9 +79,9 @@ export function lineOf(line: string, schema: FieldSchema, form: Record<string, u
   });
 }
 
-/** Assigns each field to exactly one section. Fields that no section lists come last. */
+/** Assigns each field that is not hidden to exactly one section. Fields that no section lists come last. */
 export function sectionsOf(schema: FieldSchema, hints: FormHints): FormSection[] {
-  const all = Object.keys(schema.properties ?? {});
+  const all = Object.keys(schema.properties ?? {}).filter((field) => hints.widgets?.[field] !== "hidden");
   const sections = (hints.sections ?? []).map((s) => ({ ...s, fields: s.fields.filter((f) => all.includes(f)) }));
   const placed = new Set(sections.flatMap((s) => s.fields));
   const rest = all.filter((f) => !placed.has(f));
@@ -211,10 +214,10 @@ export function linesOf(
 ): Line[] {
   return fields.flatMap((field) => {
     const s = schema.properties?.[field];
-    if (!s) {
+    const widget = hints.widgets?.[field];
+    if (!s || widget === "hidden") {
       return [];
     }
-    const widget = hints.widgets?.[field];
     const text = valueText(s, form[field], field, hints.widgets ?? {}, unitName);
     return [{ field, title: s.title ?? field, text, long: widget === "textarea" || text.length > 40 }];
   });

@@ -33,6 +33,8 @@ type Correction struct {
 	Units []string    `json:"units,omitempty"`
 	// AffectsResult marks the correction of a closed case that might have ended otherwise. Its result stands.
 	AffectsResult bool `json:"affects_result,omitempty"`
+	// Erratum gives, in Chinese, the right values of those that the result of a closed case quotes.
+	Erratum string `json:"erratum,omitempty"`
 }
 
 // EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries and letters.
@@ -138,6 +140,7 @@ type Corrected struct {
 	Proposal      int64  `json:"proposal,omitempty"` // the event that proposed it; 0: nobody had to confirm
 	GoesBack      bool   `json:"goes_back,omitempty"`
 	AffectsResult bool   `json:"affects_result,omitempty"`
+	Erratum       string `json:"erratum,omitempty"`
 }
 
 // AsCorrected returns the payload of a CaseCorrected event, and whether e is one.

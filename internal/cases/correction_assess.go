@@ -74,7 +74,7 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 		a.Titles = record.AppendOnce(a.Titles, past.slipTitle(slip))
 	}
 	a.noteOpinions()
-	if no := rules.FindFinal(a.patch.Members(), nil, a.progress); no != nil {
+	if no := rules.FindFinal(slices.Concat(a.patch.Members(), a.replacedFiles()), nil, a.progress); no != nil {
 		return impact{}, no
 	}
 	if rules.Refuse != nil {
@@ -118,6 +118,9 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 		}
 	}
 	a.retractNotices()
+	if a.Erratum, err = a.writeErratum(); err != nil {
+		return impact{}, err
+	}
 	a.Entries = append(a.affectedEntries(), a.Entries...)
 	a.Confirmers, err = a.findConfirmers(ctx, consequences)
 	return a.impact, err

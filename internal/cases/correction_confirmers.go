@@ -128,7 +128,7 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "办件已经结束"
 	case a.risk != "":
 		return a.risk
-	case a.Rework != nil:
+	case a.Rework != nil && (len(a.Rework.Stages) > 0 || a.hasMovedOn()):
 		return "更正以后有的环节要重新办理"
 	case len(a.Correction.Notices) > 0:
 		return "改动了已经公布的内容"
@@ -144,6 +144,14 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
+}
+
+// hasMovedOn reports whether more has followed from the first slip than tasks that are still open.
+func (a *assessment) hasMovedOn() bool {
+	acts := []procedure.EventType{procedure.TaskAnswered, procedure.TaskClosed, procedure.NoticePosted, procedure.ListPublished,
+		procedure.ReceiptIssued, procedure.ChildOpened, procedure.BallotCounted, procedure.RegisterEntered, procedure.LetterIssued,
+		procedure.CallEnded, procedure.CasePhased}
+	return slices.ContainsFunc(a.stored[a.Since:], func(e procedure.Event) bool { return slices.Contains(acts, e.Type) })
 }
 
 // replacesRequiredFile reports whether s is in a file that its answer had to bring, such as the plan on which people vote.

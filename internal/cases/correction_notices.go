@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
@@ -147,4 +148,19 @@ func (p casePast) isRetracted(n procedure.Posted) bool {
 		var later procedure.Posted
 		return e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &later) == nil && later.Retracts && later.Corrects == n.Notice
 	})
+}
+
+// writeErratum returns the right values of those that the result of a closed case quotes, or "".
+func (a *assessment) writeErratum() (string, error) {
+	if a.progress.Closing == nil {
+		return "", nil
+	}
+	private, err := a.proc.Hidden(nil)
+	var sentences []string
+	for _, c := range a.describeChanges(procedure.FormBefore(a.stored, a.progress.Closing.Seq), a.is.form, private) {
+		if c.Was != "" && c.Now != "" && strings.Contains(a.Case.Result, c.Was) {
+			sentences = append(sentences, "「"+c.Title+"」应为 "+c.Now)
+		}
+	}
+	return strings.Join(sentences, "；"), err
 }

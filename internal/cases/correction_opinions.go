@@ -116,6 +116,16 @@ func (a *assessment) noteOpinions() {
 	a.opinionChanges = describeOpinions(a.stored, a.Opinions, a.opinions)
 }
 
+// replacedFiles returns procedure.FilesOf each stage of which the correction declares a file wrong.
+func (a *assessment) replacedFiles() (names []string) {
+	for _, o := range a.Opinions {
+		if len(o.WrongFiles) > 0 {
+			names = append(names, procedure.FilesOf(o.Stage))
+		}
+	}
+	return names
+}
+
 // opinionsCorrectedWith returns the right opinions that were recorded with the correction e, by the event of their answer.
 func (p casePast) opinionsCorrectedWith(e procedure.Event) map[int64]string {
 	right := map[int64]string{}

@@ -14,8 +14,9 @@ var rollFields = []string{"animal", "counting", "buyer_key", "exclude_parking"}
 // settingFields say how ballots are cast and published. The organiser alone chooses them, until the vote's notice states them.
 var settingFields = []string{"revisable", "hidden", "late_entry", "areas", "proxy", "extension"}
 
-// ballotFields are all fields on which the meaning of a ballot or the result depends.
-var ballotFields = slices.Concat(rollFields, settingFields, []string{"question", "effect", "cost", "rule", "silent", "platform", "affects_all"})
+// ballotFields are the plan and all fields on which the meaning of a ballot or the result depends.
+var ballotFields = slices.Concat(rollFields, settingFields,
+	[]string{procedure.FilesOf(Scheme.Name), "question", "effect", "cost", "rule", "silent", "platform", "affects_all"})
 
 // corrections returns what follows when a value of a vote is corrected. All up to the freezing of the roll is one section.
 func corrections() procedure.CorrectionRules {

@@ -136,6 +136,7 @@ func TestAPaidSmallPurchaseGetsItsVoucherCorrectedWithASecondPerson(t *testing.T
 		require.Equal(t, "记-0013", c.Form()["voucher"])
 		confirmCorrection(c)
 		require.Equal(t, "记-0031", c.Form()["voucher"])
+		require.NotContains(t, c.Case.ResultNote, "记-0031", "the result does not quote it")
 		require.Equal(t, procedure.Completed, c.Case.State)
 	})
 }

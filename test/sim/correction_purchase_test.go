@@ -323,7 +323,7 @@ func TestACorrectedFinalAmountAboveTheApprovedOneIsApproved(t *testing.T) {
 		s.correctAndConfirm(c, Object{"final": 2900_00})
 		require.Equal(t, payment, openTask(c, "payment").ID)
 
-		s.correctAndConfirm(c, Object{"final": 4000_00, "why_over": "临时加了话筒"}, procedure.StreetHead)
+		s.correctAndConfirm(c, Object{"final": 4000_00, "why_over": "临时加了话筒"}) // nobody has acted on it
 		require.Equal(t, []string{"overrun_approval"}, openStageNames(c))
 		s.answer(c, "overrun_approval", "agree", nil).Must()
 		s.pay(c, "0012").Must()
@@ -339,6 +339,7 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 		s.pay(c, "0012").Must()
 		s.correctAndConfirm(c, Object{"final": 4000_00}, procedure.StreetHead)
 		require.Equal(t, procedure.Completed, c.Case.State)
+		requireWords(t, s.w.readPage(c.Number).Sentence.Text, "已支付 400.00 元", "应为 4,000.00 元")
 		require.NotContains(t, requireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
 		require.Contains(t, s.file(500, nil).Form()["assessment"], "合计 4,500.00 元")
 	})

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 )
 
@@ -63,6 +64,14 @@ func TestTheBudgetOfAVoteIsCorrectedUntilItsNotice(t *testing.T) {
 		requireWords(t, noticeTexts(p.Case, "vote")[0], "预算 60 万元", "可以书面委托")
 		require.Empty(t, noticeTexts(p.Case, procedure.NoticeOfCorrection))
 		require.True(t, correct(p.Case, p.organiser(), Object{"effect": "预算 6 万元。"}).Says("correction.final"))
+
+		var view cases.CorrectionsView
+		path := "/cases/" + p.Number + "/corrections"
+		p.organiser().Get(path).Into(&view)
+		plan := view.Opinions[len(view.Opinions)-1]
+		wrong := cases.RightOpinion{Task: plan.Task, WrongFiles: []string{plan.Files[0].ID}}
+		body := Object{"opinions": []cases.RightOpinion{wrong}, "reason": "传错了。", "files": []string{p.organiser().Attach()}}
+		require.True(t, p.organiser().Post(path, body).Says("correction.final"), "people vote on the plan")
 	})
 }
 

@@ -188,7 +188,8 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	p := s.made.preview
 	named := procedure.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 	isUnnamed := func(h procedure.Holder) bool { return !slices.ContainsFunc(named, h.IsSame) }
-	isDue := s.made.closed || p.GoesBack || len(p.Notices) > 0
+	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
+	isDue := s.made.closed || p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered) || len(p.Notices) > 0
 	isClerical := clericalField.MatchString(s.Field) && slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
 		return string(p.Kind) == s.Procedure
 	})

@@ -186,7 +186,7 @@ func (w *writer) dropOtherTasks() {
 func (w *writer) makeCorrection(proposal int64) {
 	a, amended := w.cmd.Correction, w.cmd.Amended
 	w.emit(procedure.CaseCorrected, procedure.SystemEngine, procedure.Corrected{
-		CorrectedFields: a.CorrectedFields, Proposal: proposal, AffectsResult: a.AffectsResult,
+		CorrectedFields: a.CorrectedFields, Proposal: proposal, AffectsResult: a.AffectsResult, Erratum: a.Erratum,
 		Amends: procedure.Amends{Version: w.FormVersion + 1, KeptFrom: amended.KeptFrom, Urgency: amended.Urgency},
 	})
 	nextNoticeID := func() string { return procedure.NoticeID(w.cmd.Case, w.nextSeq()) }

@@ -52,6 +52,15 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
+// DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback.
+func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
+	seat := s.Decider(figures)
+	if role != "" && role == s.Fallback {
+		seat.Role = role
+	}
+	return seat
+}
+
 // IsPossible reports whether the amendment can be made in a case with this state. open names the case's open stages and waits.
 func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
@@ -80,7 +89,7 @@ func (d Snapshot) checkAmend(c Command) *Error {
 	if s.Amends == nil {
 		return NoAmendment(d.Of)
 	}
-	seat := s.Decider(d.Figures)
+	seat := s.DeciderFor(d.Figures, c.Actor.Role)
 	switch {
 	case !d.holdsSeat(c.Actor, seat) && !d.isDecidersAgent(c.Actor, *s.Amends):
 		return NotDecider(s, seat)

@@ -90,6 +90,8 @@ type Command struct {
 	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
 	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: who can act on the task now, or the units that now have its missing post
 
+	Gone *Gone `json:"gone,omitempty"` // with ActReseat, in place of a task
+
 	Happened *Happened `json:"happened,omitempty"` // of an answer whose step was taken on an earlier day
 	// HeldFacts come with the confirmation of an earlier day, and replace the facts of the answer that has waited for it.
 	HeldFacts json.RawMessage `json:"held_facts,omitempty"`

@@ -51,6 +51,8 @@ type Intake struct {
 	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A blocking finding
 	// refuses the answer Agree.
 	Recheck func(ctx context.Context, number, stage string) (Findings, error)
+	// FindGone returns what an open case has not yet learnt about the loss of its subject, or nil.
+	FindGone func(ctx context.Context, number string) (*Gone, error)
 	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a change of one, and derive
 	// its value when an answer leaves it out.
 	LockedFields func(ctx context.Context, number, stage string) ([]string, error)

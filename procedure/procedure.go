@@ -78,6 +78,8 @@ type Procedure struct {
 	Decides []string `json:"decides"` // who will decide, in order, in words
 	// AtOnce is set if a case takes effect when it is filed. Its stages only record who has taken note.
 	AtOnce bool `json:"at_once,omitempty"`
+	// EndsOffices is set if a case can end the office of a person whom other running cases are about: see Gone.
+	EndsOffices bool `json:"-"`
 	// Refuses is set if a community uses it to refuse work that is on no list.
 	Refuses  bool     `json:"refuses,omitempty"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
@@ -113,6 +115,8 @@ type Procedure struct {
 	Voting
 	WaitTexts
 	Origin
+
+	unusedFields []string // see SecondSteps.PrivateFields
 }
 
 // FieldRules name the fields of a form that are not simply entered by the applicant and corrected later.

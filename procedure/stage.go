@@ -84,6 +84,8 @@ type Stage struct {
 	// Who answers, and how.
 
 	Seat Seat `json:"seat"`
+	// Fallback is the role that is asked in the seat's unit if nobody holds the seat when the stage opens. Both may open an amendment.
+	Fallback Role `json:"-"`
 	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.
 	System  string   `json:"system,omitempty"`
 	Sign    Sign     `json:"sign,omitempty"`
@@ -112,6 +114,8 @@ type Stage struct {
 	Reviews []string `json:"-"`
 	// AwaitsCorrection: the answer makes values final, so it cannot be given while a correction waits for its confirmation.
 	AwaitsCorrection bool `json:"-"`
+	// Interrupts: the server opens it when the case's subject has gone (see Gone), and the other stages wait for its answer.
+	Interrupts bool `json:"-"`
 	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
 	Amends *Amendment `json:"-"`
 

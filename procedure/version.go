@@ -12,6 +12,8 @@ type SecondSteps struct {
 	Stages []Stage
 	// Graph replaces the flowchart; nil: it stays. The procedure's own graph must have the paths of both versions.
 	Graph *Graph
+	// PrivateFields are the private fields that only version 2 stores. They hide nothing in other cases, whose hashes stay readable.
+	PrivateFields []string
 	// NoAddedSigners: see Procedure.NoAddedSigners.
 	NoAddedSigners bool
 }
@@ -26,7 +28,11 @@ func (f Filing) HasSecondSteps() bool {
 
 // ForFiling returns the procedure with the steps that a filing has asked for.
 func (p Procedure) ForFiling(f Filing) Procedure {
-	if p.Second == nil || !f.HasSecondSteps() {
+	if p.Second == nil {
+		return p
+	}
+	if !f.HasSecondSteps() {
+		p.unusedFields = p.Second.PrivateFields
 		return p
 	}
 	p.Stages, p.NoAddedSigners = slices.Clone(p.Stages), p.Second.NoAddedSigners

@@ -75,7 +75,7 @@ func (f *caseState) openNames() []string {
 // answer. It refuses an actor whose unit does not hold the deciding seat.
 func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
-	stage.Seat = stage.Decider(c.filing.Figures)
+	stage.Seat, stage.Fallback = stage.DeciderFor(c.filing.Figures, cmd.Actor.Role), "" // the task is for the post that opens it
 	p, err := c.runPlanActivity(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true}, stage.Title+"：核对决定人")
 	if err != nil {
 		return err

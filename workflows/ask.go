@@ -145,6 +145,9 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	if c.entrusted != nil && a.person == nil {
 		a.person = c.entrusted(stage)
 	}
+	if stage.Fallback != "" {
+		stage.Seat = c.chooseSeat(stage)
+	}
 	if standing := c.takeOverRound(stage, &a); standing != nil {
 		standing.report(a)
 		return standing

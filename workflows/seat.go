@@ -32,6 +32,19 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	return c.def.ExcludesApplicant(asked, c.filing.Initiator.Role)
 }
 
+// chooseSeat returns the seat of a stage, with the role Stage.Fallback if nobody holds it. A case that goes back keeps the seat that
+// has answered.
+func (c Case) chooseSeat(stage procedure.Stage) procedure.Seat {
+	if r := c.findEarlierRound(stage); r != nil && !r.ended.IsZero() {
+		return r.stage.Seat
+	}
+	seat := stage.Seat
+	if p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, People: true}, stage.Title+"：核对岗位"); len(p.Unmanned) == len(p.Holders) {
+		seat.Role = stage.Fallback
+	}
+	return seat
+}
+
 // openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is
 // kept gets none. Without any holder, or with too few for a quorum, it opens a vacant task, so that the stage is never skipped.
 func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
@@ -96,6 +109,8 @@ func (c Case) checkReseat(cmd procedure.Command) error {
 	switch t := c.tasks[cmd.Task]; {
 	case c.isOver():
 		return procedure.CaseOver()
+	case cmd.Gone != nil && !c.opening[cmd.Gone.Stage]:
+		return nil
 	case t == nil || !c.isAwaitingAnswers(t.round):
 	case t.isForMissingPost() && len(t.round.newAssignments(cmd.Seats)) > 0:
 		return nil
@@ -107,6 +122,10 @@ func (c Case) checkReseat(cmd procedure.Command) error {
 
 // reseat applies a change of staff to a task: its post was filled or vacated, or its holders became parties to the case.
 func (c Case) reseat(cmd procedure.Command) {
+	if cmd.Gone != nil {
+		c.learnOfGone(*cmd.Gone, cmd.ID)
+		return
+	}
 	t := c.tasks[cmd.Task]
 	if t.isForMissingPost() {
 		c.fillPosts(t, cmd)

@@ -155,6 +155,19 @@ func (s *section) keepClock(k *clock) {
 	}
 }
 
+// findEarlierRound returns a round of the stage in the earlier pass that this one has not taken over, or nil.
+func (c Case) findEarlierRound(stage procedure.Stage) *round {
+	if c.lane.section == nil {
+		return nil
+	}
+	for _, t := range c.lane.section.earlier {
+		if t.round != nil && t.round.stage.Name == stage.Name {
+			return t.round
+		}
+	}
+	return nil
+}
+
 // takeEarlier removes and returns the step with a key from the earlier pass. s may be nil.
 func (s *section) takeEarlier(key string) (step, bool) {
 	if s == nil {

@@ -94,6 +94,9 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
 			return a
 		}
+		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind); ok && stage.Fallback != "" {
+			return a
+		}
 	}
 	if stage.Amends.ByAgent {
 		if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: procedure.PurchaseAgent}, m.Case.Kind); ok {

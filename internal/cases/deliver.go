@@ -115,6 +115,9 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	if c.Amended != nil || t != nil && t.Stage == procedure.ConfirmationStage {
 		s.reseatAfterFormChange(ctx, c.Case)
 	}
+	if t != nil && s.ProcedureOfTask(*t).EndsOffices {
+		s.StaffChanged(ctx)
+	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
 	switch {

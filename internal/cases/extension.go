@@ -107,6 +107,7 @@ func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks
 				all[t.ID][answer] = Blocker{Why: why}
 			}
 		}
+		blockIfInterrupted(p, tasks, t, all[t.ID])
 	}
 	return all, nil
 }

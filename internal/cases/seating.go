@@ -49,7 +49,8 @@ func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 	}
 }
 
-// Reseat sends the commands that reassign all cases' open tasks according to today's posts and recusals. It is idempotent.
+// Reseat sends the commands that reassign all cases' open tasks according to today's posts and recusals, and that tell a case that its
+// subject has gone. It is idempotent.
 func (s *Service) Reseat(ctx context.Context) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
@@ -64,6 +65,9 @@ func (s *Service) Reseat(ctx context.Context) error {
 		changes, err := s.seatChanges(ctx, desk, staffing)
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
+		}
+		if err == nil {
+			err = s.reportGone(ctx, desk.Case)
 		}
 		if err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))

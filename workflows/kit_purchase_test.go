@@ -364,6 +364,21 @@ func purchaseScripts() []script {
 				abandon,
 			}}
 		}),
+		// One review, an intention without a task, and a new tender after a refusal to sign.
+		story("purchase-restarted", procedure.Rejected, func() purchase.Form {
+			f := homeCare()
+			f.Version = 2
+			return f
+		}(), func(b *buying) [][]scene {
+			return [][]scene{b.reviewed()[:5], {
+				says("2026-08-17 10:00", "review", procedure.Agree, purchaseReview),
+				passes("2026-09-24 01:00"),
+			}, b.offered(3), {b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), {
+				says("2026-11-10 10:00", "signed", purchase.Declined, office),
+				says("2026-11-11 10:00", "decide", purchase.Anew, streetHead),
+				abandon,
+			}}
+		}),
 		story("purchase-unbudgeted", procedure.Rejected, homeCare(), func(b *buying) [][]scene {
 			return [][]scene{{
 				passes("2026-08-11 01:00"), // the communities have said nothing

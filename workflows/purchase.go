@@ -1,7 +1,9 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"go.temporal.io/sdk/workflow"
@@ -107,11 +109,12 @@ func (c purchaseCase) consultOnNeed() {
 }
 
 // reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
-// publication, and the general and focused reviews. A reviewer can return the case. It returns the chain's answer.
+// publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
-	steps := []Step{One(purchase.Need), One(purchase.Funding), One(purchase.Counsel)}
-	if c.matter.NeedsIntent() {
-		steps = append(steps, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
+	steps := append([]Step{One(purchase.Need), One(purchase.Funding)}, c.reviewSteps()...)
+	if c.matter.NeedsIntent() && !c.matter.HasOneReview() {
+		const afterCounsel = 3
+		steps = slices.Insert(steps, afterCounsel, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
 			r := k.runRound(purchase.Publicity, again...)
 			if r != nil && r.answer == procedure.Publish {
 				c.intentDay = k.today()
@@ -120,7 +123,15 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 			return r
 		}})
 	}
-	return c.Chain(append(steps, One(purchase.General), One(purchase.Focused))...)
+	return c.Chain(steps...)
+}
+
+// reviewSteps returns the steps of the counsel and of the review group.
+func (c purchaseCase) reviewSteps() []Step {
+	if c.matter.HasOneReview() {
+		return []Step{One(purchase.CounselBeforeReview()), One(purchase.Review)}
+	}
+	return []Step{One(purchase.Counsel), One(purchase.General), One(purchase.Focused)}
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
@@ -135,7 +146,7 @@ func (c purchaseCase) repeatLapsedReviews() procedure.Answer {
 	if lapse.Funding {
 		funding = One(purchase.Funding)
 	}
-	return c.Chain(skippedOnce(purchase.Need), funding, One(purchase.Counsel), One(purchase.General), One(purchase.Focused))
+	return c.Chain(append([]Step{skippedOnce(purchase.Need), funding}, c.reviewSteps()...)...)
 }
 
 // skippedOnce returns a step of a single stage that is asked only after the chain has been returned.
@@ -207,7 +218,11 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 // awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
 func (c purchaseCase) awardInOrder() bool {
 	for ; c.place <= c.matter.Ranked && !c.isOver(); c.place++ {
-		if c.awardAndSign(c.place) {
+		answer := c.decideOnCandidate()
+		if answer == purchase.Anew {
+			return false
+		}
+		if answer != purchase.Next && c.awardAndSign(c.place) {
 			return true
 		}
 		if c.isOver() || c.takeRulings() == purchase.Anew {
@@ -215,6 +230,16 @@ func (c purchaseCase) awardInOrder() bool {
 		}
 	}
 	return false
+}
+
+// decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
+// evaluation applies. Once a candidate has dropped out, the head may also order a new tender.
+func (c purchaseCase) decideOnCandidate() procedure.Answer {
+	stage := purchase.AwardWithoutRestart()
+	if c.place > 1 && c.usesNewPath("a new tender instead of the next candidate") {
+		stage = purchase.Award
+	}
+	return c.decideUnlessOverruled(stage, About(fmt.Sprintf(purchase.CandidateSubject, c.place)))
 }
 
 // askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
@@ -237,7 +262,7 @@ func (c purchaseCase) runInvitationStage() {
 	for !c.isOver() {
 		was := *c.matter
 		corrected := func() bool {
-			return c.matter.Start != was.Start || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
+			return c.matter.Start != was.Start || c.matter.IntentOn != was.IntentOn || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
 		}
 		answer := c.askToInvite(corrected)
 		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
@@ -255,23 +280,34 @@ func (c purchaseCase) takesDeposits() bool {
 	return c.matter.Deposit && c.matter.Channel != rules.SoleSource
 }
 
-// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. If the
-// channel has changed to one that needs a published intention, it asks for that first.
+// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. An
+// intention that is still unpublished comes first.
 func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
-	if c.matter.NeedsIntent() && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
-		if c.decideUnless(moot, purchase.Publicity) == procedure.Publish {
-			c.intentDay = c.today()
-			c.postNotice(purchase.NoticeIntent)
-		}
+	if c.matter.NeedsIntent() && c.intentDay.IsZero() {
+		c.publishIntent(moot)
 	}
 	first, basis := c.matter.Start, purchase.ChosenStart
-	if !c.intentDay.IsZero() && !c.matter.Urgent {
-		if open := c.intentDay.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
+	if public := cmp.Or(c.matter.IntentOn, c.intentDay); !public.IsZero() && !c.matter.Urgent {
+		if open := public.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
 			first, basis = open, purchase.Publicity.Basis
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
 	return c.decideUnless(moot, purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher))
+}
+
+// publishIntent publishes the intention of a purchase that has passed its reviews. In the first version the buyer does so by a task,
+// which ends once moot is true.
+func (c purchaseCase) publishIntent(moot func() bool) {
+	switch {
+	case c.matter.HasOneReview():
+		c.postNotice(purchase.NoticeIntent)
+		c.intentDay = c.today()
+		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
+	case c.usesNewPath("intent after a change of channel") && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
+		c.intentDay = c.today()
+		c.postNotice(purchase.NoticeIntent)
+	}
 }
 
 // awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and passes them to the
@@ -320,11 +356,10 @@ func (c Case) awaitSubmissionDeadline(amendStage procedure.Stage, deadline func(
 	})
 }
 
-// awardAndSign has the contract awarded to the supplier at a place of the ranking, published, signed and performed, and the other
-// suppliers' deposits returned. It reports whether the contract stands. If the street's head does not answer, the order of the
-// evaluation applies. The purchase is irrevocable once the award is published.
+// awardAndSign has the award to the supplier at a place of the ranking published, its contract signed and performed, and the other
+// suppliers' deposits returned. It reports whether the contract stands. The purchase is irrevocable once the award is published.
 func (c purchaseCase) awardAndSign(place int) (signed bool) {
-	if c.decideUnlessOverruled(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
+	if c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false
 	}
 	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))

@@ -20,6 +20,9 @@ func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, err
 	if m.amendState.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
 		return m, err
 	}
+	if m.amendState.ruledOut, err = s.findRuledOutAmendments(ctx, m); err != nil {
+		return m, err
+	}
 	units := m.who.Units()
 	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets }) {
 		filing, err := s.Filed(ctx, m.Case.Number)
@@ -42,6 +45,22 @@ func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, err
 	return m, nil
 }
 
+// findRuledOutAmendments returns, by stage, the intake's refusals of the answer that makes an amendment.
+func (s *Service) findRuledOutAmendments(ctx context.Context, m Loaded) (map[string]*procedure.Error, error) {
+	refuse, ruledOut := s.Intakes[m.Case.Kind].RefusedAnswers, map[string]*procedure.Error{}
+	if refuse == nil {
+		return nil, nil
+	}
+	for _, stage := range m.proc.Amendments() {
+		refused, err := refuse(ctx, m.Case.Number, stage.Name, m.now)
+		if err != nil {
+			return nil, err
+		}
+		ruledOut[stage.Name] = refused[procedure.Submit]
+	}
+	return ruledOut, nil
+}
+
 // amendmentState is the data that decides whether an amendment is possible, and who may make it.
 type amendmentState struct {
 	waits   []record.Wait
@@ -49,6 +68,8 @@ type amendmentState struct {
 	units   []string // codes of the units that took part in the case, and of their ancestors
 	// street is the one to which the case's community belongs today; zero if the case is not about one community.
 	street record.Unit
+	// ruledOut says, by stage, why an amendment cannot be made in this case at all.
+	ruledOut map[string]*procedure.Error
 }
 
 // decidingUnits returns the codes of the units whose post of this seat may decide an amendment. For an AtStreets seat that is the present
@@ -72,7 +93,7 @@ func (m Loaded) amendmentActions() (actions []Action) {
 		if street := m.amendState.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
-		actions = append(actions, o.withRefusal(no).withRefusal(m.requirePost(c)))
+		actions = append(actions, o.withRefusal(no).withRefusal(m.requirePost(c)).withRefusal(m.amendState.ruledOut[stage.Name]))
 	}
 	return actions
 }

@@ -21,10 +21,10 @@ func (a *agenda) planDisputedPurchase() {
 	f.From, f.Until, f.Need = mustParseDate("2027-01-01"), mustParseDate("2027-12-31"), "工作日为老人供应午餐，行动不便的送到家。"
 	a.planInWeek(10, p.fileStep(buyerLogin, purchase.Kind, f), p.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
 	f.Survey, f.Asked, f.Heard = week(11), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望少油少盐，已采纳。"
+	f.ScoringRules = homeCareScoring()
 	a.planInWeek(12, p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f), p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
-		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.answerStep(purchase.Publicity.Name, procedure.Publish, "", buyerLogin),
-		p.answerStep(purchase.General.Name, procedure.Agree, "", "jd01.ren"), p.attachStep("jd01.ren", purchase.Focused.Name, procedure.Agree, nil))
-	f.Open, f.Weight, f.Deduction = week(lastWeek+2), 20, 10
+		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil))
+	f.Open = week(lastWeek + 2)
 	a.planInWeek(18, p.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f), p.registerSupplierStep(careProvider), p.registerSupplierStep(otherProvider))
 
 	challenge := a.newStory()

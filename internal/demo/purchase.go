@@ -57,9 +57,18 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 
 func newHomeCareBuyer(p *player) *buyer {
 	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
+	f.Version = 2
 	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
 	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")
 	return &buyer{player: p, form: f}
+}
+
+// homeCareScoring returns the scoring rules that are reviewed with the need.
+func homeCareScoring() purchase.ScoringRules {
+	return purchase.ScoringRules{Weight: 20, Deduction: 10, Criteria: []purchasing.Criterion{
+		{Name: "服务方案", Most: 50, Standard: "送餐、助浴、回访、应急四个方面都完整具体的得 50 分，每有一处欠缺酌情扣分，缺一个方面扣 12 分"},
+		{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
+	}}
 }
 
 // answerWithForm answers the street's task with the current form and an attachment.
@@ -122,6 +131,7 @@ func (b *buyer) playReviews() error {
 		return err
 	}
 	b.form.Survey, b.form.Asked, b.form.Heard = mustParseDate("2026-08-10"), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望增加助浴，已采纳。"
+	b.form.ScoringRules = homeCareScoring()
 	if err := b.answerWithForm(purchase.Need.Name, procedure.Submit); err != nil {
 		return err
 	}
@@ -138,9 +148,7 @@ func (b *buyer) playReviews() error {
 	b.expect("采购意向最迟公开", plan[purchase.Intent].Latest.String(), "2026-08-25")
 	return runSteps(
 		b.advanceStep("2026-08-25 10:00"),
-		b.answerStep(purchase.Publicity.Name, procedure.Publish, "", buyerLogin),
-		b.answerStep(purchase.General.Name, procedure.Agree, "", "jd01.ren"),
-		func() error { return b.answerAndAttach("jd01.ren", purchase.Focused.Name, procedure.Agree, "") })
+		b.answerStep(purchase.Review.Name, procedure.Agree, "需求完整，评审办法没有歧视性条款。", "jd01.ren"))
 }
 
 // inviteAndOpenOffers publishes the notice before the National Day break, and opens the offers after it.
@@ -148,7 +156,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err := b.advanceTo("2026-09-24 09:00"); err != nil {
 		return err
 	}
-	b.form.Open, b.form.Weight, b.form.Deduction = mustParseDate("2026-10-12"), 20, 10
+	b.form.Open = mustParseDate("2026-10-12")
 	if err := b.answerWithForm(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
 	}
@@ -175,9 +183,14 @@ func (b *buyer) evaluateAndAward() error {
 		return err
 	}
 	b.form.Judges = []rules.Assessor{{Name: "示例-岑评", Expert: true}, {Name: "示例-卞评", Expert: true}, {Name: "示例-邵街"}}
-	b.form.Offers = []purchase.Offer{{Name: b.form.Asked[0], Price: 900_000_00, Points: "228.6"},
-		{Name: b.form.Asked[1], Code: otherProvider.Code, Price: 864_000_00, Small: true, Points: "220.5", Declared: "从业人员 86 人，小型企业"},
-		{Name: b.form.Asked[2], Code: "91510100MA0000032T", Price: 912_000_00, Small: true, Points: "223.8", Declared: "从业人员 9 人，微型企业"}}
+	b.form.Offers = []purchase.Offer{{Name: b.form.Asked[0], Price: 900_000_00},
+		{Name: b.form.Asked[1], Code: otherProvider.Code, Price: 864_000_00, Small: true, Declared: "从业人员 86 人，小型企业"},
+		{Name: b.form.Asked[2], Code: "91510100MA0000032T", Price: 912_000_00, Small: true, Declared: "从业人员 9 人，微型企业"}}
+	for _, judge := range b.form.Judges {
+		for i, marks := range [][2]string{{"46.2 30", "76.2"}, {"43.5 30", "73.5"}, {"44.6 30", "74.6"}} {
+			b.form.Sheets = append(b.form.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: b.form.Asked[i], Marks: marks[0], Total: marks[1]})
+		}
+	}
 	if err := b.answerWithForm(purchase.Evaluation.Name, procedure.Submit); err != nil {
 		return err
 	}

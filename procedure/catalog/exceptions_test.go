@@ -7,7 +7,7 @@ type exception struct{ kinds, what, why string }
 
 const (
 	elections = "election by-election"
-	planning  = "agency ceiling no_consortia lots renewals need from until start channel approval reserve kept kept_small kept_why contact"
+	planning  = "intent_on agency ceiling no_consortia lots renewals need from until start channel approval reserve kept kept_small kept_why contact"
 	basics    = " title communities budget budget_line deposit"
 )
 
@@ -43,9 +43,11 @@ var rewrites = map[string][]exception{
 	"defence": {{"recall", "roll_note", "explains the size of the electorate that the street verifies here"}},
 	"need":    {{"purchase", planning + basics, "the filing is a plan; the survey of needs establishes them"}},
 	"again": {{"purchase", planning + basics + " qualifications survey asked heard", "a failed purchase is planned anew, and every later stage is repeated"},
+		{"purchase", "weight deduction consortium_deduction criteria advance_rate bond_rate", "they are reviewed again"},
 		{"recall", "hours", "another ballot has its own hours, which its notice publishes"}},
-	"signing":       {{"small-purchase", "from until", "the term as the contract has it; it may not begin before the signing"}},
-	"start":         {{"purchase", "from until", "the term as the notice announces it"}, {"purchase", "agency ceiling no_consortia contact lots", "as the notice publishes it"}},
+	"signing": {{"small-purchase", "from until", "the term as the contract has it; it may not begin before the signing"}},
+	"start": {{"purchase", "from until", "the term as the notice announces it"}, {"purchase", "agency ceiling no_consortia contact lots", "as the notice publishes it"},
+		{"purchase", "weight deduction consortium_deduction criteria", "rules that were reviewed are reviewed again"}},
 	"renewal_terms": {{"purchase", "from until budget budget_line", "a renewal is filed with those of the year before; this stage establishes its own"}},
 	"signed":        {{"purchase", "from until", "the term may not begin before the signing, nor be longer than announced"}},
 	"report":        {{"purchase", "weight deduction criteria", "only where the notice stated none; otherwise they must equal the published ones"}},

@@ -8,12 +8,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Agency acts for the buyer (采购代理机构), under a written mandate.
 type Agency struct {
 	Name    string        `json:"name,omitempty"`
+	Code    string        `json:"code,omitempty"` // 统一社会信用代码
 	Address string        `json:"address,omitempty"`
 	Phone   string        `json:"phone,omitempty"`
 	Mandate string        `json:"mandate,omitempty"` // the agreement, with its scope and powers
@@ -86,17 +86,20 @@ func (k *checker) checkAgencyMandate() {
 
 func (k *checker) blockAgencyAsQualifiedBidder() {
 	a := k.form.Agency
-	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(b) }) {
+	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(k.withOnlineOffer(b)) }) {
 		k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
 	}
 }
 
 func (a Agency) isPartOfBidder(b Bidder) bool {
-	return identity.SameName(b.Name, a.Name) || slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return identity.SameName(m.Name, a.Name) })
+	return a.firm().Same(b.firm()) || slices.ContainsFunc(b.firmAndMembers(), a.firm().Same)
 }
+
+func (a Agency) firm() identity.Firm { return identity.Firm{Name: a.Name, Code: a.Code} }
 
 func (k *checker) checkAgencyTerms() {
 	a := k.form.Agency
+	k.checkCreditCode("agency", a.firm())
 	for _, field := range [][2]string{{a.Name, "名称"}, {a.Address, "地址"}, {a.Phone, "电话"}} {
 		if strings.TrimSpace(field[0]) == "" {
 			k.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空", field[1])

@@ -111,9 +111,3 @@ func (f Form) signingDay(recorded calendar.Date) calendar.Date {
 	}
 	return cmp.Or(f.SignedOn, recorded)
 }
-
-// HasNextCandidate reports whether another supplier is ranked after the current candidate, and the round has not failed.
-func (f Form) HasNextCandidate(s State) bool {
-	_, found := f.candidateAt(s.rule, s.Candidate+1)
-	return found && s.Candidate > 0 && !f.hasFailed(s.rule, s.pack)
-}

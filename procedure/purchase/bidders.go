@@ -160,7 +160,7 @@ func (k *checker) checkOpening() {
 func (k *checker) checkPublishedSupplier() {
 	f := k.form
 	for _, b := range f.Bidders {
-		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !identity.SameName(b.Name, f.Sole.Supplier) {
+		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !f.Sole.firm().Same(k.withOnlineOffer(b).firm()) {
 			k.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
 				f.Sole.Supplier, b.Name)
 		}

@@ -15,12 +15,12 @@ import (
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	plan := []string{"need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "urgent", "lots", "reserve", "kept", "kept_why"}
-	reviewed := append([]string{"qualifications", "survey", "asked", "heard", "deposit", "no_consortia"}, plan...)
+	plan := []string{"need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "intent_on", "urgent", "lots", "reserve", "kept", "kept_why"}
+	reviewed := append([]string{"qualifications", "survey", "asked", "heard", "deposit", "no_consortia", "deduction", "advance_rate", "bond_rate"}, plan...)
 	contract := []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
 	return map[string][]string{
 		Voices.Name: {"need", "communities", "from", "until"}, Need.Name: {"need"},
-		Funding.Name: plan, Counsel.Name: reviewed, General.Name: reviewed, Focused.Name: reviewed,
+		Funding.Name: plan, Counsel.Name: reviewed, Review.Name: reviewed, General.Name: reviewed, Focused.Name: reviewed,
 		Objections.Name: {"sole", "sole_experts"}, Opening.Name: {"open", "open_at", "place", "ceiling"},
 		Losers.Name: {"deposit"}, Winner.Name: {"deposit"}, Contract.Name: contract, Copy.Name: contract,
 		Opinion.Name: {"need"}, Acceptance.Name: {"need", "parts"}, Rectify.Name: {"checked"}, Payment.Name: {"parts", "advance", "pay_by"},
@@ -36,7 +36,8 @@ func WarnedStages() map[string][]string {
 	return map[string][]string{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
 }
 
-// brief returns the ranking and the price to the stages that follow the evaluation, and why a round has failed to the one that follows that.
+// brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation, the forfeits to
+// the return of deposits, and why a round has failed to the stage that follows that.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
@@ -45,7 +46,10 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if in.Stage == Opening.Name {
 		b.Basis = openingBasis(f.Channel)
 	}
-	if !slices.Contains([]string{Again.Name, Award.Name, Notice.Name, Signature.Name, ""}, in.Stage) {
+	if slices.Contains([]string{Counsel.Name, Review.Name, General.Name, Focused.Name}, in.Stage) {
+		return f.briefOfReview(), nil
+	}
+	if !slices.Contains([]string{Again.Name, Losers.Name, Award.Name, Notice.Name, Signature.Name, ""}, in.Stage) {
 		return b, nil
 	}
 	s, err := Fold(in.Events)
@@ -55,8 +59,13 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	switch in.Stage {
 	case Again.Name:
 		b.Headline = f.describeSetback(s)
+	case Losers.Name:
+		b = f.briefOfDeposits(s)
 	case Award.Name, Notice.Name:
 		b = f.briefOfEvaluation(s)
+		if in.Stage == Award.Name {
+			b.Findings = append(f.warnOfDropouts(s), b.Findings...)
+		}
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
 			b.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
 			b.Note = f.compareWithBudget(offer.Price)
@@ -87,7 +96,7 @@ func openingBasis(channel rules.Channel) string {
 	case channel == rules.Talks:
 		return lawTalks
 	case UnderProcurementLaw(channel):
-		return "政府采购非招标采购方式管理办法（财政部令第74号）"
+		return lawOtherways
 	}
 	return "本平台设定：低于采购限额的，照样登记报价的供应商"
 }

@@ -13,30 +13,26 @@ import (
 )
 
 // ChallengeDeadline returns the last day for a challenge (质疑) of the documents, a step or the result, or zero until one is possible.
-func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
+func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
 	from, begun := s.Days[Start]
 	if !begun {
-		return calendar.Date{}, nil
+		return calendar.Date{}
 	}
-	var planned calendar.Date
 	switch about {
 	case purchasing.AboutOutcome:
-		return f.resultChallengeEnd(s, cal, pack), nil
+		return f.resultChallengeEnd(s, cal, pack)
 	case purchasing.AboutDocuments:
-		plan, err := f.buildSchedule(cal, pack, s.Days, calendar.Date{}, today)
-		if err != nil {
-			return calendar.Date{}, err
+		from = laterOf(from, s.Documents)
+		if f.Channel != rules.SoleSource { // anybody can get the documents until offers close (政府采购法实施条例 art. 53)
+			from = laterOf(from, f.Open)
 		}
-		step, _ := plan.Step("documents_challenge")
-		from = laterOf(from, s.Documents) // a correction can be challenged from its own day
-		planned = step.Day
 	default:
 		for _, step := range []string{Open, Reported, Decided} {
 			from = laterOf(from, s.Days[step])
 		}
 	}
 	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))
-	return laterOf(day, planned), nil
+	return day
 }
 
 // resultChallengeEnd returns the last day for challenging the result, or zero until it is announced. For a purchase below the
@@ -55,8 +51,12 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 }
 
 // RefusedAnswers returns the answers that a stage must refuse now, with the reasons. It refuses signing after an unlawful result or while
-// a timely 质疑 is unanswered, even one unknown to the workflow. It refuses renewing a contract that was terminated or failed.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// a timely 质疑 is unanswered, even one unknown to the workflow. It refuses renewing a contract that was terminated or failed, and final
+// prices under a method that has none.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	if stage == FinalCall.Name {
+		return i.refuseFinalCall(ctx, number)
+	}
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
 	}
@@ -72,7 +72,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	}
 	refusal := r.Form.refuseUnlawfulAward(r.State)
 	if refusal == nil {
-		refusal, err = i.refuseIfChallenged(ctx, r.Filed, r.Form, r.State, calendar.DateOf(now))
+		refusal, err = i.refuseIfChallenged(ctx, r.Filed, r.Form, r.State)
 	}
 	if refusal == nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 }
 
 // refuseIfChallenged returns a refusal if a timely 质疑 is unanswered, whether it awaits registration or is an open case.
-func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
+func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f Form, s State) (*procedure.Error, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, PackID)
 	if err != nil {
 		return nil, err
@@ -131,11 +131,7 @@ func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f
 		}
 	}
 	for n, l := range letters {
-		deadline, err := f.ChallengeDeadline(l.About, s, cal, pack, today)
-		if err != nil {
-			return nil, err
-		}
-		if !l.Received.After(deadline) {
+		if !l.Received.After(f.ChallengeDeadline(l.About, s, cal, pack)) {
 			return procedure.Errorf(procedure.Conflict, "purchase.challenged", "%s在%s提出的质疑还没有答复，不能签订合同（%s第五十四条）。%s。", l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
 		}
 	}

@@ -23,13 +23,15 @@ type Context struct {
 	// Agents hold the street's post for agencies. ByAgent: one of them has written the form.
 	Agents  []procedure.Person
 	ByAgent bool
+	// Staff are the people of the street, and Counsels its legal advisers, who may come from outside.
+	Staff, Counsels []procedure.Person
 	// Communities are the codes of the street's active communities.
 	Communities []string
 	// Case, State and Stored are the number, the state and the form in force of a purchase under way. Unit is the street.
 	Case, Unit string
 	State
 	Stored Form
-	// LastUsed has the contacts, the place and the qualifications to propose.
+	// LastUsed has the contacts, the place, the account, the qualifications and the scoring rules to propose.
 	LastUsed Form
 	Served   string                   // the names of the communities
 	Book     *purchasing.ContractBook // nil: no contract is registered
@@ -95,11 +97,12 @@ var stageChecks = map[string]stageCheck{
 		check: (*checker).checkOpening, agency: (*checker).blockAgencyAsQualifiedBidder},
 	FinalCall.Name: {load: []loader{intake.loadOffers}, propose: (*checker).finalCallProposals, derive: (*checker).deriveFinalCall,
 		check: (*checker).checkFinalCall},
-	Evaluation.Name: {load: []loader{intake.loadOffers}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
+	Evaluation.Name: {load: []loader{intake.loadOffers, intake.loadStaff}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
 		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
 	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkResultNotice},
-	Again.Name:        {propose: (*checker).restartProposals, check: (*checker).checkNewRoundForm, agency: (*checker).checkAgencyMandate},
+	Again.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).restartProposals, check: (*checker).checkNewRoundForm,
+		agency: (*checker).checkAgencyMandate},
 	RenewalTerms.Name: {check: (*checker).checkRenewalTerms},
 	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkSignature},
@@ -131,13 +134,23 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// filingProposals proposes the street's last contact, and the first method that the amount allows.
+// filingProposals proposes the street's last contact, the first method that the amount allows, and the earliest day of the notice.
 func (k *checker) filingProposals() map[string]any {
-	proposed := k.LastUsed.Contact.addToProposals(nil, "contact")
+	proposed := withValue(k.LastUsed.Contact.addToProposals(nil, "contact"), "start", k.earliestStart())
 	if choice, err := k.allowedChannels(); err == nil && k.form.Channel == "" {
 		return withValue(proposed, "channel", choice.Open[0])
 	}
 	return proposed
+}
+
+// earliestStart returns the first working day on which the notice can follow the consultation and the intention.
+func (k *checker) earliestStart() calendar.Date {
+	f, day := k.form, k.Today.AddDays(int(k.figure("opinions"))+1)
+	if UnderProcurementLaw(f.Channel) && !f.Urgent {
+		day = laterOf(day, cmp.Or(f.IntentOn, day).AddDays(int(k.figure("intent"))))
+	}
+	day, _ = k.Calendar.AddWorkdays(day.AddDays(-1), 1)
+	return day
 }
 
 func (k *checker) checkInitialForm() {
@@ -200,12 +213,16 @@ func (k *checker) checkRefiledFields() {
 	}
 }
 
-// checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, the contact and the qualifications.
+// checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, contact, qualifications, intention.
 func (k *checker) checkCommonTerms() {
 	k.checkLots()
 	k.checkRenewals()
 	k.Findings = append(k.Findings, k.form.Contact.Check("contact", "采购单位")...)
 	k.checkLength("qualifications", "特定资格要求", k.form.Qualifications, 2000)
+	k.Findings = append(k.Findings, k.form.findBarriers()...)
+	if k.form.IntentOn.After(k.Today) {
+		k.Block("purchase.intent_on", "intent_on", "这里只填已经公开的日期，不能晚于今天；还没有公开的不填")
+	}
 }
 
 // prohibitedNatures names, by Form.Nature, what may never be bought as a service.
@@ -282,7 +299,7 @@ func (k *checker) checkStartDay() {
 		k.Block("purchase.start", "start", "请填写哪天发布采购公告")
 	case f.Start.Before(k.Today):
 		k.Block("purchase.start", "start", "采购公告的日期不能早于今天")
-	case UnderProcurementLaw(f.Channel) && !f.Urgent:
+	case f.needsIntent():
 		if s, _ := p.Step(Intent); s.Latest.Before(k.Today) {
 			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.legalArticleOfFigure("intent"))
 		}

@@ -22,6 +22,7 @@ func (k *checker) checkEvaluation() {
 	f := k.form
 	k.checkMeetingDay()
 	k.checkCommittee()
+	k.checkExpertsAreOutsiders()
 	k.Findings = append(k.Findings, CheckSigns(f.Signs, k.standings(), "勾选「响应无效」")...)
 	if !k.checkFinalPrices() {
 		return

@@ -66,6 +66,7 @@ func (k *checker) signatureProposals() map[string]any {
 	proposed = withValue(proposed, "signed_on", k.Today)
 	proposed["pay_within"] = k.figure("payment")
 	proposed["parts"] = []Part{{Day: f.Until, Price: won.Price}}
+	f.proposeAnnouncedPayment(proposed, won.Price)
 	return proposed
 }
 

@@ -11,12 +11,12 @@ import (
 	"gongzhi/rules"
 )
 
-// needProposals proposes the contact and the qualifications of the street's last purchase.
+// needProposals proposes the contact and the qualifications of the street's last purchase, and scoring rules.
 func (k *checker) needProposals() map[string]any {
-	return withText(k.LastUsed.Contact.addToProposals(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
+	return withText(k.LastUsed.Contact.addToProposals(k.scoringToReview(), "contact"), "qualifications", k.LastUsed.Qualifications)
 }
 
-// checkPlanFields checks the fields that the need and a restart can both change: budget, ceiling, need, term, method and reserved share.
+// checkPlanFields checks the fields that the need and a restart can both change: money, need, term, method, reserved share and scoring.
 func (k *checker) checkPlanFields() {
 	k.checkRefiledFields()
 	k.checkCeilingAgainstBudget()
@@ -25,6 +25,10 @@ func (k *checker) checkPlanFields() {
 	k.checkTermAfterNotice(k.form.Start, nil)
 	k.checkProcurementMethod()
 	k.checkReserve()
+	k.checkAnnouncedPayment()
+	if k.form.hasReviewedScoring() {
+		k.checkScoringToPublish()
+	}
 }
 
 // checkNeed checks the need and its market survey. A survey from the last year may be reused.
@@ -63,6 +67,9 @@ func (k *checker) invitationProposals() map[string]any {
 	if k.form.Channel == rules.SoleSource {
 		proposed = k.LastUsed.Finance.addToProposals(proposed, "finance")
 	}
+	if k.form.Deposit > 0 {
+		proposed = withText(proposed, "deposit_account", k.LastUsed.DepositAccount)
+	}
 	return withText(k.LastUsed.Contact.addToProposals(proposed, "contact"), "place", k.LastUsed.Place)
 }
 
@@ -94,6 +101,7 @@ func (k *checker) checkInvitation() {
 	k.checkLots()
 	k.checkRenewals()
 	k.checkNoticeFields()
+	k.doubtUnreviewedBarriers()
 	k.warnOfLapse(Invitation)
 }
 
@@ -119,7 +127,7 @@ func (k *checker) checkClosing() {
 func (k *checker) deriveChange() map[string]any {
 	k.form.OpenAt = cmp.Or(k.form.OpenAt, k.Stored.OpenAt)
 	need, _ := k.form.correctedNeed(k.Today)
-	return withText(k.deriveTerms(0), "need", need)
+	return k.keepReviewedScoring(withText(k.deriveTerms(0), "need", need))
 }
 
 // checkChange checks a correction of the invitation: its text, the closing time and the scoring rules.
@@ -131,6 +139,8 @@ func (k *checker) checkChange() {
 	if k.form.hasOwnScoring() || k.ScoringPublished {
 		k.checkScoringToPublish()
 	}
+	k.checkScoringAsReviewed()
+	k.doubtUnreviewedBarriers()
 	k.checkLateChange()
 	k.checkNoticeFields()
 	if _, whyNot := k.form.correctedNeed(k.Today); whyNot != "" {
@@ -174,17 +184,21 @@ func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 	}
 }
 
-// restartProposals suggests a reason for reserving no share for small firms, if too few of them bid in the previous round.
-func (k *checker) restartProposals() map[string]any {
-	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
-		return nil
+// restartProposals suggests the scoring rules that a new method needs, and a reason for reserving no share for small firms if too few
+// of them bid in the previous round.
+func (k *checker) restartProposals() (proposed map[string]any) {
+	if k.form.hasReviewedScoring() {
+		proposed = k.scoringToReview()
 	}
-	return map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}
+	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
+		return proposed
+	}
+	return withValue(proposed, "kept_why", "上一次采购符合要求的供应商太少")
 }
 
 func (k *checker) checkNewRoundForm() {
 	k.checkPlanFields()
-	if k.form.Reserve == KeptWhole && k.Stored.hadTooFewForReserve(k.rule) {
+	if k.form.Reserve == KeptWhole && k.Stored.Reserve == KeptWhole && k.Stored.hadTooFewForReserve(k.rule) {
 		k.blockOnRuleError("reserve", k.rule.CheckReserved(k.Stored.countQualified()))
 	}
 	if k.form.Start.Before(k.Today) {

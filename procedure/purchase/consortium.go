@@ -244,17 +244,20 @@ func (k *checker) exclusionReason(row int) string {
 			}
 		}
 	}
-	return f.reserveExclusion(b)
+	return cmp.Or(k.refusalExclusion(b), f.reserveExclusion(b))
 }
 
 // checkQualification blocks qualifying k.form.Bidders[row] if the law excludes it. If only small firms may bid, it queries a missing code.
 func (k *checker) checkQualification(row int) {
 	b := k.withOnlineOffer(k.form.Bidders[row])
+	if r, found := k.findRefusal(b); found && b.Passed && !r.isBarred() {
+		k.Doubt("purchase.declined", "bidders", "第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
+	}
 	switch why := k.exclusionReason(row); {
 	case !b.Passed:
 	case why != "":
 		wayOn := ""
-		if len(b.Members) == 0 && k.form.reserveExclusion(b) == "" {
+		if len(b.Members) == 0 && k.form.reserveExclusion(b) == "" && k.refusalExclusion(b) == "" {
 			wayOn = "；它没有在联合协议上签字盖章的，在那个联合体的成员里给它勾选「未签署联合协议」"
 		}
 		k.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)

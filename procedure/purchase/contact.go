@@ -1,6 +1,9 @@
 package purchase
 
-import "gongzhi/calendar"
+import (
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+)
 
 // Contact is how suppliers reach the buyer. Notices publish it.
 type Contact struct {
@@ -12,9 +15,12 @@ type Contact struct {
 // Sole is the supplier that a 单一来源公示 names.
 type Sole struct {
 	Supplier string `json:"supplier,omitempty"`
+	Code     string `json:"code,omitempty"` // 统一社会信用代码
 	Address  string `json:"address,omitempty"`
 	Reasons  string `json:"reasons,omitempty"`
 }
+
+func (s Sole) firm() identity.Firm { return identity.Firm{Name: s.Supplier, Code: s.Code} }
 
 // SoleExpert is an expert's opinion that only one supplier can serve (财政部令第74号 art. 38).
 type SoleExpert struct {

@@ -11,10 +11,12 @@ import (
 // The groups of fields that a correction treats alike.
 var (
 	// termFields are what suppliers decide on. serviceDays are published with them, and entered again at the signing.
-	termFields = []string{"nature", "communities", "need", "qualifications", "steady", "channel", "start", "urgent", "deposit", "ceiling",
-		"no_consortia", "lots", "renewals", "reserve", "kept", "kept_small"}
+	termFields = []string{"nature", "communities", "need", "qualifications", "steady", "channel", "start", "intent_on", "urgent", "no_consortia",
+		"lots", "renewals", "reserve"}
 	serviceDays  = []string{"from", "until"}
-	noticeFields = append([]string{"open", "open_at", "sole", "change_was", "change"}, noticeScoringFields...)
+	noticeFields = []string{"open", "open_at", "sole", "change_was", "change"}
+	// openTerms are published too, and can still be corrected while suppliers have the time to follow.
+	openTerms = slices.Concat([]string{"budget", "ceiling", "deposit", "kept", "kept_small"}, noticeScoringFields, announcedPaymentFields)
 	// resultFields record the opening and the evaluation.
 	resultFields   = []string{"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note"}
 	contractFields = []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}
@@ -30,15 +32,17 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Names: []string{"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
 			"judges.name", "sheets.expert"},
 		Sections: [][]string{
-			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
+			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Review.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
 			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name},
 		},
-		FindConsequences: i.warnOfCopies,
+		FindConsequences: i.findWarnings,
+		Refuse:           i.refuseLateTerms,
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{},
 				Steps: "新增的社区补办「" + Voices.Title + "」"},
-			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
+			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel", "intent_on"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
 				Steps: "补办或者不再办理「" + Publicity.Title + "」"},
+			{Trigger: procedure.Trigger{Fields: noticeScoringFields, Once: isTakingOffers}, Confirmer: reviewers, Why: "评审办法须经审查才能公布"},
 			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
 		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
@@ -60,9 +64,18 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	return rules
 }
 
+// findWarnings returns the warnings about a correction that depend on the case's children and on its closing day.
+func (i intake) findWarnings(ctx context.Context, number string) ([]procedure.Consequence, error) {
+	r, err := i.requireRecord(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	closing, err := i.warnOfClosing(ctx, r)
+	return append(warnOfCopies(r.State.History), closing...), err
+}
+
 // warnOfCopies returns a warning for each lot, renewal and remedy of a case that has copied a corrected value, and keeps it.
-func (i intake) warnOfCopies(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
-	history, err := procedure.ReadState(ctx, i, number, purchasing.FoldHistory)
+func warnOfCopies(history procedure.History) (warnings []procedure.Consequence) {
 	for _, child := range history.Children {
 		fields, warning := []string{"title"}, child.Title()+"的标题和公告用的是原来的项目名称，不随更正改变。"
 		if child.Kind == Kind {
@@ -76,7 +89,7 @@ func (i intake) warnOfCopies(ctx context.Context, number string) (warnings []pro
 			warnings = append(warnings, procedure.Consequence{Trigger: procedure.Trigger{Fields: fields}, Warning: warning})
 		}
 	}
-	return warnings, err
+	return warnings
 }
 
 // resultChanges returns the corrections that change the course of the current tender: whether enough suppliers have qualified, who
@@ -93,11 +106,12 @@ func resultChanges() []procedure.Trigger {
 func termFinals() []procedure.Final {
 	basis := newBasis(lawDetail+"第三十一条：采购文件发出以后，用澄清、修改的办法改变", "T")
 	const why = "采购公告已经发布，供应商按它作了准备"
-	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, []string{"budget"}), Once: areTermsPublished}
+	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
+	const start = "请撤销这次采购，按正确的内容重新发起"
 	days := procedure.Trigger{Fields: serviceDays, Once: func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) }}
 	return []procedure.Final{
 		{
-			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, []string{"bidders", "offers"}), Once: onceForm(Form.IsRenewal)},
+			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, []string{"ceiling", "deposit", "kept", "kept_small", "bidders", "offers"}), Once: onceForm(Form.IsRenewal)},
 			Why:     "续签沿用原来采购的内容", Basis: newBasis(lawRenewal, "T"), Instead: "内容要改的，请不再续签，另行采购",
 		},
 		{
@@ -109,12 +123,20 @@ func termFinals() []procedure.Final {
 			Why:     why, Basis: basis, Instead: "请按公告的内容签订和履行合同。确实不能履行的，请书面报告财政部门；已经签订的在合同里解除，再另行采购",
 		},
 		{
-			Trigger: published, Why: why, Basis: basis,
-			Instead: "响应截止以前，需求、最高限价、评审办法和截止时间可以在「澄清和修改」里改；其他情况请撤销这次采购，按正确的内容重新发起",
+			Trigger: onlyWhen(published, func(p procedure.Progress) bool { return !isTakingOffers(p) }),
+			Why:     "响应已经截止", Basis: basis, Instead: start,
+		},
+		{
+			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, noticeFields), Facts: []string{"deposit"}, Once: areTermsPublished},
+			Why:     why, Basis: basis, Instead: "需求和截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
+		},
+		{
+			Trigger: procedure.Trigger{Fields: []string{"budget"}, Once: hasPublishedLots},
+			Why:     "各采购包的预算已经公布，合计须等于项目的预算", Basis: basis, Instead: "多写了的，请在采购包的办件里用「澄清和修改」设定最高限价；其他情况" + start,
 		},
 		{Trigger: days, Why: why, Basis: basis, Instead: "服务期限可以在「签订合同」时顺延或者缩短，没有成交的在「重新采购」时改"},
 		{
-			Trigger: procedure.Trigger{Fields: []string{"title", "item", "budget_line", "contact", "place", "agency"}, Once: areLotsOpened},
+			Trigger: procedure.Trigger{Fields: append([]string{"title", "item", "budget_line", "contact", "place", "agency", "deposit_account"}, openTerms...), Once: areLotsOpened},
 			Why:     "各采购包已经另立办件", Basis: newBasis("本平台设定：采购包各有自己的申请表", "D"),
 			Instead: "请到各采购包的办件里更正；联系人和开标地点也可以在「澄清和修改」里一次改完",
 		},
@@ -165,7 +187,7 @@ func isPreparing(p procedure.Progress) bool {
 func changesNeedOfIntent(p procedure.Progress) bool {
 	needsIntent := func(raw []byte) bool {
 		f, err := Parse(raw)
-		return err == nil && Facts{Channel: f.Channel, Urgent: f.Urgent}.NeedsIntent()
+		return err == nil && f.needsIntent()
 	}
 	return isPreparing(p) && p.HasEntered(Need.Name) && needsIntent(p.Form) != needsIntent(p.Corrected)
 }

@@ -1,7 +1,9 @@
 package purchase
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -27,7 +29,16 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.buildSchedule(in.Calendar, pack, in.Done, in.Other, in.Today)
+	s, err := Fold(in.Events)
+	if err != nil {
+		return procedure.DayPlan{}, err
+	}
+	done := map[string]calendar.Date{}
+	maps.Copy(done, in.Done)
+	if day := cmp.Or(f.IntentOn, s.Days[Intent]); !day.IsZero() { // it may have had no stage
+		done[Intent] = day
+	}
+	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
 }
 
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try instead of
@@ -68,6 +79,9 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	for i, s := range p.Steps {
 		if _, is := Procedure().Stage(s.Key); is {
 			p.Steps[i].Stage = s.Key
+		}
+		if _, public := done[Intent]; s.Key == Intent {
+			p.Steps[i].Done = &public
 		}
 		if s.Key == Open && begun && f.OpenAt != "" {
 			p.Steps[i].Title += "（" + f.OpenAt + "）"

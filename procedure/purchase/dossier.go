@@ -146,14 +146,18 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		if !d.due {
 			continue
 		}
-		form, err := b.DraftForm(Procedure(), d.stage, unsent)
+		typedAt := d.stage
+		if d.stage.Name == Invitation.Name && unsent.Stage == Need.Name { // the documents are drafted with the need
+			typedAt = Need
+		}
+		form, err := b.DraftForm(Procedure(), typedAt, unsent)
 		if err != nil {
 			return err
 		}
-		o := actWithForm{purchasing.DraftAct(s.History, d.stage.Name), form}
+		o := actWithForm{purchasing.DraftAct(s.History, typedAt.Name), form}
 		o.Round = len(s.Rounds)
 		switch o.Stage {
-		case Invitation.Name, Change.Name:
+		case Need.Name, Invitation.Name, Change.Name:
 			b.addSolicitation(o)
 		case Opening.Name:
 			err = b.addOpening(ctx, o, unsent.Stage == Opening.Name)

@@ -24,7 +24,7 @@ func (f Form) projectFacts(number string) purchasing.Project {
 		Contact:   purchasing.Party{Name: f.Contact.Name, Phone: f.Contact.Phone, Address: f.Contact.Address},
 		Agency:    purchasing.Party{Name: f.Agency.Name, Phone: f.Agency.Phone, Address: f.Agency.Address},
 		AgencyFee: f.Agency.Fee, WinnerPays: f.Agency.WinnerPays, Qualifications: f.Qualifications, Consortia: f.AdmitsConsortia(),
-		Closes: f.Open, ClosesAt: f.OpenAt, Place: f.Place}
+		Closes: f.Open, ClosesAt: f.OpenAt, Place: f.Place, DepositAccount: f.DepositAccount, AdvanceRate: f.AdvanceRate, BondRate: f.BondRate}
 	for n, l := range f.Lots {
 		p.Lots = append(p.Lots, purchasing.LotTerms{Title: l.Title, Need: l.Need, Communities: l.Communities, Budget: l.Budget, Ceiling: l.Ceiling,
 			Deposit: f.LotForm(n + 1).Deposit})

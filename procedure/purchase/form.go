@@ -28,6 +28,7 @@ type Form struct {
 	Channel     rules.Channel `json:"channel"`
 	Approval    string        `json:"approval,omitempty"`
 	Start       calendar.Date `json:"start,omitzero"`
+	IntentOn    calendar.Date `json:"intent_on,omitzero"` // the day on which the intention was published outside the case
 	Urgent      bool          `json:"urgent,omitempty"`
 	Deposit     int64         `json:"deposit,omitempty"`
 
@@ -48,8 +49,9 @@ type Form struct {
 
 	// What the stages add, in their order. The JSON of the form stays flat.
 	NeedSurvey
-	Solicitation
 	ScoringRules
+	AnnouncedPayment
+	Solicitation
 	Clarification
 	Bidders []Bidder `json:"bidders,omitempty"`
 	FinalPrices
@@ -67,19 +69,21 @@ type NeedSurvey struct {
 	Heard          string        `json:"heard,omitempty"` // which of the comments received were adopted
 }
 
-// Solicitation has the fields of the stage Invitation, beside ScoringRules.
+// Solicitation has the fields of the stage Invitation.
 type Solicitation struct {
 	Open   calendar.Date `json:"open,omitzero"`
 	OpenAt string        `json:"open_at,omitempty"` // the closing hour, 09:30; empty: 00:00
 	Place  string        `json:"place,omitempty"`   // the place of the opening
 	Served string        `json:"served,omitempty"`  // the names of the communities, for notices
 
+	DepositAccount string `json:"deposit_account,omitempty"` // to which deposits are paid
+
 	Sole        Sole         `json:"sole,omitzero"`
 	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`
 	Finance     Contact      `json:"finance,omitzero"` // the finance department, which receives objections to a single source
 }
 
-// ScoringRules are the 评审办法, which the invitation publishes.
+// ScoringRules are the 评审办法, which are reviewed with the need and published with the invitation.
 type ScoringRules struct {
 	Weight    int64 `json:"weight,omitempty"`    // the points for the price, out of 100
 	Deduction int64 `json:"deduction,omitempty"` // percent off the price of small firms
@@ -147,6 +151,7 @@ type Facts struct {
 	Communities []string        `json:"communities"`
 	Channel     rules.Channel   `json:"channel"`
 	Start       calendar.Date   `json:"start"`
+	IntentOn    calendar.Date   `json:"intent_on,omitzero"`
 	Open        calendar.Date   `json:"open,omitzero"`
 	OpenAt      string          `json:"open_at,omitempty"`
 	FinalUntil  time.Time       `json:"final_until,omitzero"`
@@ -176,6 +181,12 @@ type Facts struct {
 	RenewsAfter calendar.Date `json:"renews_after,omitzero"`
 }
 
+// HasOneReview reports whether the purchase has the stage Review, and publishes its intention without a task.
+func (f Facts) HasOneReview() bool { return f.Version >= 2 }
+
+// hasReviewedScoring reports whether the scoring rules must pass the reviews before they are published.
+func (f Form) hasReviewedScoring() bool { return f.Version >= 2 }
+
 // Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
@@ -183,7 +194,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
-	facts.OpenAt, facts.FinalUntil = f.OpenAt, f.finalUntil()
+	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)

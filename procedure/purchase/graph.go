@@ -7,7 +7,9 @@ import (
 )
 
 var (
-	withIntent     = graph.Facts(Facts.NeedsIntent)
+	withIntentTask = graph.Facts(func(f Facts) bool { return !f.HasOneReview() && f.NeedsIntent() })
+	withTwoReviews = graph.Facts(func(f Facts) bool { return !f.HasOneReview() })
+	negotiated     = graph.Facts(func(f Facts) bool { return f.Lots == 0 && isNegotiated(f.Channel) })
 	underLaw       = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) })
 	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
@@ -27,9 +29,8 @@ var flowchart = graph.New(
 
 	graph.Step(Funding).On(procedure.Return, Need.Name).Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
 	graph.Step(Counsel).On(procedure.Return, Need.Name),
-	graph.Step(Publicity).When("依法须公开的", withIntent),
-	graph.Step(General).On(procedure.Return, Need.Name),
-	graph.Step(Focused).On(procedure.Return, Need.Name),
+	graph.Optional(Publicity).Only(withIntentTask),
+	graph.Step(Review, General, Focused).On(procedure.Return, Need.Name).Also("", Review.Name).For(withTwoReviews),
 	graph.Step(RenewalTerms).Exception().Entry().Then(RenewalFunding.Name).Ends(procedure.Abandon, procedure.Rejected, "不再续签"),
 	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
 		Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
@@ -43,12 +44,12 @@ var flowchart = graph.New(
 	graph.Wait(procedure.WaitChild, "各采购包办理").Exception().Maybe().Then(graph.Finish),
 	graph.Step(Opening).Only(withoutLots).If("家数不足", Again.Name),
 	graph.Step(Evaluation).If("", Again.Name),
-	graph.Step(Award).On(Next, Award.Name).As("").If("", Again.Name),
+	graph.Step(Award).On(Next, Award.Name).As("").On(Anew, Again.Name).As("").If("", Again.Name),
 	graph.Step(Notice),
 	graph.Step(Again).Exception().On(procedure.Submit, graph.WaitID("start")).As("重新公告").If("", Funding.Name).
 		Ends(procedure.Abandon, procedure.Rejected, "不再采购"),
 	graph.Optional(Change).Only(inCompetition),
-	graph.Step(FinalCall).WhenNeeded().With(WaitFinal).Only(withoutLots),
+	graph.Step(FinalCall).WhenNeeded().With(WaitFinal).Only(negotiated),
 	graph.Optional(Retry).Only(withLots),
 	graph.Wait(procedure.WaitRemedy, "因质疑、投诉暂停").WhenNeeded(),
 

@@ -132,10 +132,14 @@ func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) 
 func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
-	for _, s := range []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused} {
+	stages, beforeIntent := []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused}, Counsel.Name
+	if (Facts{Version: f.Version}).HasOneReview() {
+		stages, beforeIntent = []procedure.Stage{Voices, Need, Funding, Counsel, Review}, Review.Name
+	}
+	for _, s := range stages {
 		at = t.Stage(ctx, s, at)
-		if s.Name == Counsel.Name && UnderProcurementLaw(f.Channel) && !f.Urgent { // the intention is published next
-			start = laterOf(start, calendar.DateOf(at).AddDays(int(c.Pack.Figures["intent"].Value)))
+		if s.Name == beforeIntent && UnderProcurementLaw(f.Channel) && !f.Urgent {
+			start = laterOf(start, cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value)))
 		}
 	}
 	if t.Err != nil || !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say what is missing

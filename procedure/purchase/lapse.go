@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"gongzhi/procedure"
@@ -21,14 +22,19 @@ func (f Form) findLapse(stage string, stored Form) Lapse {
 		return Lapse{}
 	}
 	funding := f.Budget != stored.Budget || oneLine(f.BudgetLine) != oneLine(stored.BudgetLine)
-	return Lapse{Reviews: funding || !slices.Equal(f.reviewedContent(), stored.reviewedContent()), Funding: funding}
+	return Lapse{Reviews: funding || !slices.Equal(f.reviewedContent(stored), stored.reviewedContent(f)), Funding: funding}
 }
 
-// reviewedContent returns what is bought, for whom and from whom, without differences of spacing or of the communities' order.
-func (f Form) reviewedContent() []string {
+// reviewedContent returns what is bought, for whom and from whom, without differences of spacing or of the communities' order. Where
+// the scoring rules are reviewed, it includes them and the other terms of the competition. other is the form to compare with.
+func (f Form) reviewedContent(other Form) []string {
 	content := append([]string{oneLine(f.Need), oneLine(f.Qualifications)}, slices.Sorted(slices.Values(f.Communities))...)
 	for _, lot := range f.Lots {
 		content = append(content, oneLine(lot.Need))
+	}
+	if f.hasReviewedScoring() {
+		terms := fmt.Sprint(f.Channel, f.Reserve, f.Kept, f.KeptSmall, f.NoConsortia, f.Deposit, f.Renewals, f.AnnouncedPayment)
+		content = append(content, terms, f.scoringTerms(other))
 	}
 	return content
 }
@@ -48,6 +54,6 @@ func (i intake) loadLapse(ctx context.Context, f Form, who procedure.Filer) (Lap
 // warnOfLapse tells the user that an answer to a stage leads to new reviews.
 func (k *checker) warnOfLapse(stage procedure.Stage) {
 	if k.Case != "" && k.form.findLapse(stage.Name, k.Stored).Reviews {
-		k.Warn("purchase.review_again", "need", "需求、资格要求、社区、采购包或者预算与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
+		k.Warn("purchase.review_again", "need", "需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
 	}
 }

@@ -57,6 +57,7 @@ func (k *checker) checkSoleSourceNotice() {
 		k.Warn("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
 	} else {
 		k.RequireText("sole.supplier", "供应商的名称", f.Sole.Supplier, 60)
+		k.checkCreditCode("sole.code", f.Sole.firm())
 		k.RequireText("sole.address", "供应商的地址", f.Sole.Address, 100)
 		k.RequireText("sole.reasons", "采用单一来源的原因", f.Sole.Reasons, 2000)
 	}
@@ -122,8 +123,8 @@ func withValue(values map[string]any, field string, value any) map[string]any {
 	return values
 }
 
-// loadLastUsed sets c.LastUsed to the stored form, with missing contacts, place and qualifications copied from the unit's latest
-// purchase that has them. Qualifications carry over only between purchases of a similar item.
+// loadLastUsed sets c.LastUsed to the stored form, with missing contacts, place, account, qualifications and scoring rules copied from
+// the unit's latest purchase that has them. The last two carry over only between purchases of a similar item.
 func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	last := c.Stored
 	all, err := i.Concerning(ctx, c.Unit, Kind)
@@ -133,8 +134,13 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 			continue
 		}
 		last.Contact, last.Finance, last.Place = cmp.Or(last.Contact, old.Contact), cmp.Or(last.Finance, old.Finance), cmp.Or(last.Place, old.Place)
-		if old.Item == f.Item || identity.SimilarItem(old.Item, f.Item) {
-			last.Qualifications = cmp.Or(last.Qualifications, old.Qualifications)
+		last.DepositAccount = cmp.Or(last.DepositAccount, old.DepositAccount)
+		if old.Item != f.Item && !identity.SimilarItem(old.Item, f.Item) {
+			continue
+		}
+		last.Qualifications = cmp.Or(last.Qualifications, old.Qualifications)
+		if last.Weight == 0 && old.Channel == f.Channel && old.hasStandards() {
+			last.Weight, last.Criteria = old.Weight, old.Criteria
 		}
 	}
 	c.LastUsed = last

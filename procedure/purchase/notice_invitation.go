@@ -3,6 +3,7 @@ package purchase
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongzhi/calendar"
@@ -71,6 +72,9 @@ func (n *notice) writeInvitation() {
 		title += fmt.Sprintf("（第 %d 次）", round)
 		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次是重新采购。"
 	}
+	if slices.ContainsFunc(n.state.listRefusals(), refusal.isBarred) {
+		again += "此前成交后拒绝签订合同的供应商不得参加。"
+	}
 	n.facts.Scoring = f.isCompetitive()
 	documents := titlesByChannel[f.Channel].documents
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer), again)
@@ -95,7 +99,8 @@ func (n *notice) writeInvitation() {
 		period = n.periodText("tender_notice")
 	}
 	n.Section("公告期限", blocks.Text(period))
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringParagraph(n.state)))
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()),
+		Field("预付款", rateText(f.AdvanceRate)), Field("履约保证金", rateText(f.BondRate)), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringParagraph(n.state)))
 	n.writeContacts()
 }
 
@@ -116,7 +121,11 @@ func (n *notice) depositTerms() string {
 	if n.form.Deposit == 0 {
 		return ""
 	}
-	return fmt.Sprintf("保证金在截止时间以前以非现金形式交纳，收款账户请向采购人询问。未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
+	account := "收款账户请向采购人询问"
+	if typed := oneLine(n.form.DepositAccount); typed != "" {
+		account = "收款账户：" + typed
+	}
+	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf("未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
 		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, titlesByChannel[n.form.Channel].documents)
 }
@@ -151,7 +160,7 @@ func (n *notice) writeSoleSource() {
 	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.projectTitle()), Field("拟采购的服务的说明", f.Need),
 		Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
-	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
+	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("统一社会信用代码", f.Sole.Code), Field("地址", oneLine(f.Sole.Address)))
 	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))
 	lines := []string{"有异议的，请在公示期内书面向采购人提出，同时抄送财政部门。"}
 	for _, e := range f.SoleExperts {

@@ -96,7 +96,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 func TestSoleSourceNotice(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	f.Channel, f.Sole, f.Finance = rules.SoleSource, Sole{"独家", "西街 1 号", "专有技术"}, Contact{"贝", "5550122", "区政府"}
+	f.Channel, f.Sole, f.Finance = rules.SoleSource, Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}, Contact{"贝", "5550122", "区政府"}
 	f.SoleExperts = []SoleExpert{{"岑", "某大学", "教授", "只此一家"}}
 	says(t, written(t, f, NoticeStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日", "2. 财政部门\n联系人：贝")
 }

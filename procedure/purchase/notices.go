@@ -70,13 +70,19 @@ func (f Facts) Notice(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// NeedsIntent reports whether the law requires the purchase's intention (采购意向) to be published.
-func (f Facts) NeedsIntent() bool { return UnderProcurementLaw(f.Channel) && !f.Urgent }
+// NeedsIntent reports whether the case must publish the purchase's intention (采购意向).
+func (f Facts) NeedsIntent() bool {
+	return UnderProcurementLaw(f.Channel) && !f.Urgent && f.IntentOn.IsZero()
+}
+
+func (f Form) needsIntent() bool {
+	return Facts{Channel: f.Channel, Urgent: f.Urgent, IntentOn: f.IntentOn}.NeedsIntent()
+}
 
 // draftNotice returns the part of a published notice that quotes the facts.
 func (f Facts) draftNotice(published procedure.Posted) procedure.Posted {
 	n := f.Notice(published.What)
-	if n.What == NoticeIntent && !f.NeedsIntent() {
+	if n.What == NoticeIntent && !f.NeedsIntent() && f.IntentOn.IsZero() {
 		n.Text = "本项目不须公开采购意向，采购可能早于原来预计的时间开始。"
 	}
 	return n
@@ -126,6 +132,7 @@ func (f Form) voidReason(s State) string {
 		TooFewValid:     fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.countValid()),
 		NoCandidateLeft: "候选供应商都不能" + f.awardWord() + "。",
 		RemedyUpheld:    "质疑或者投诉成立。",
+		BuyerRestarts:   "排在前面的候选供应商拒绝签订合同或者不能" + f.awardWord() + "，采购人决定重新采购。",
 	}[s.Setback]
 }
 

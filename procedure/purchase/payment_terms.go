@@ -55,8 +55,7 @@ func (k *checker) checkPaymentTerms(price int64) {
 	if most := int(k.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
 		k.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）", most)
 	}
-	if f.Bond > 0 {
-		k.Warn("purchase.performance_bond", "performance_bond", "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）", lawDetail)
-	}
+	k.checkPaymentAsAnnounced(price)
+	k.doubtEarlyInstalments(price)
 	k.blockOnRuleError("performance_bond", k.rule.CheckPerformanceBond(f.Bond, price))
 }

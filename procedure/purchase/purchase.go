@@ -2,6 +2,7 @@ package purchase
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -75,14 +76,18 @@ const datedByPlan = "按采购计划的日期"
 
 // planFields can be changed while no notice is out: when the need is settled, and before a new round.
 var planFields = []string{"title", "communities", "budget", "budget_line", "deposit", "agency", "lots", "renewals", "need", "from", "until",
-	"start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
+	"start", "intent_on", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
+
+// needFields are asked when the need is settled, so that the reviews see them.
+var needFields = slices.Concat([]string{"qualifications", "survey", "asked", "heard"}, noticeScoringFields, announcedPaymentFields)
 
 // fundedFields are what the finance department approves with the budget and the plan.
 var fundedFields = []string{"item", "nature", "budget", "budget_line", "from", "until", "steady", "renewals", "channel", "approval", "urgent",
 	"lots", "ceiling", "reserve", "kept", "kept_small", "kept_why"}
 
 // counselledFields are what the counsel approves with the text of the contract.
-var counselledFields = []string{"need", "qualifications", "budget", "from", "until", "steady", "renewals", "lots", "deposit"}
+var counselledFields = []string{"need", "qualifications", "budget", "from", "until", "steady", "renewals", "lots", "deposit",
+	"advance_rate", "bond_rate"}
 
 // The stages up to the notice of the purchase.
 var (
@@ -98,7 +103,7 @@ var (
 		NoEarlierDay: true,
 		Basis:        newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
 		Within:       Workdays("needing"), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields},
+		Editing: procedure.Editing{Corrects: true, Asks: needFields, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -119,6 +124,28 @@ var (
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
 			sendBackOption("合同文本须修改，退回"),
 		}}
+	// Review is both reviews of 政府采购需求管理办法 in one task, because one group does them on the same papers.
+	Review = procedure.Stage{Name: "review", Title: "需求审查", Segment: "审查", Seat: reviewers, EscalateTo: head,
+		Does:   "审查需求和评审办法；一般性审查看内容是否完整、程序是否合规，重点审查看有没有歧视、是否充分竞争、政策是否落实、履约风险",
+		Basis:  newBasis(lawNeed+"第二十九条至第三十一条：面向公众的服务须做一般性审查和重点审查；期限为本平台设定的 5 个工作日", "D"),
+		Within: Workdays("review"), RemindDays: 2,
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "一般性审查、重点审查都通过", Said: "通过", Effect: procedure.Forward, Opinion: true,
+				After: "须公开采购意向的随即公开，期满后街道发布采购公告"},
+			sendBackOption("没有通过，修改后再审"),
+		}}
+)
+
+// CounselBeforeReview returns the stage Counsel as it leads to Review.
+func CounselBeforeReview() procedure.Stage {
+	s := Counsel
+	s.Options = slices.Clone(s.Options)
+	s.Options[0].Then = []string{Review.Name}
+	return s
+}
+
+// The stages that a purchase of the first version has in place of Review.
+var (
 	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
 		Options: publishOnlyOptions("公开采购意向")}
@@ -155,12 +182,12 @@ func Procedure() procedure.Procedure {
 		Displays: []procedure.Display{{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
 		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start", WaitBegin, WaitRenewal}, WaitNames: map[string]string{"start": "发布采购公告"},
 			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
-		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
+		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
-			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served"}}, // the earlier the scoring rules are known, the better
+			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,
 	}
 }

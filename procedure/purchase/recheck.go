@@ -15,7 +15,7 @@ import (
 
 // Recheck returns, at the review stages, a finding with the year's current total for the purchase's item: see RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
-	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
+	if !slices.Contains([]string{Funding.Name, Counsel.Name, Review.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil
 	}
 	r, err := Read(ctx, i, number)
@@ -121,7 +121,7 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed ti
 // approved once it has been displayed or has reached signing or acceptance.
 func isApproved(h procedure.History) bool {
 	reviewed := slices.ContainsFunc(h.Exits, func(e procedure.StageExit) bool {
-		return e.Answer == procedure.Agree && (e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)
+		return e.Answer == procedure.Agree && (e.Stage == Review.Name || e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)
 	})
 	displayed := slices.ContainsFunc(h.Notices, func(n procedure.PostedNotice) bool { return n.What == purchasing.SmallDisplay })
 	return reviewed || displayed || h.HasEntered(purchasing.SmallSigning) || h.HasEntered(purchasing.SmallAcceptance)

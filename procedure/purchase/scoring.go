@@ -63,7 +63,7 @@ func (f Form) publishedScoringText(s State) string {
 	case !f.isCompetitive():
 		return ""
 	case f.hasOwnScoring():
-		return f.scoringText() + "。"
+		return f.scoringText() + "。" + f.standardsText()
 	}
 	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
 }
@@ -82,6 +82,9 @@ func (k *checker) checkScoringToPublish() {
 	switch f := k.form; {
 	case f.hasOwnScoring():
 		k.checkScoringIsLawful()
+		k.requireStandards()
+	case f.isCompetitive() && f.hasReviewedScoring():
+		k.Block("form.required", k.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
 	case f.isCompetitive():
 		k.Warn("purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
 			f.withDefaultScoring(k.rule, k.Pack).scoringText())
@@ -115,7 +118,7 @@ func (k *checker) checkScoringAsPublished() bool {
 		return true
 	}
 	sameCriterion := func(a, b purchasing.Criterion) bool {
-		return identity.SameName(a.Name, b.Name) && a.Most == b.Most && a.Objective == b.Objective
+		return identity.SameName(a.Name, b.Name) && a.Most == b.Most && a.Objective == b.Objective && oneLine(a.Standard) == oneLine(b.Standard)
 	}
 	field := ""
 	switch {
@@ -134,12 +137,15 @@ func (k *checker) checkScoringAsPublished() bool {
 }
 
 // LockedFields returns the fields that the user cannot edit at a stage: a report's computed ranking and published scoring rules,
-// and the lots of a case that is itself a lot.
+// reviewed scoring rules while offers are taken, and the lots of a case that is itself a lot.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
-	if stage != Evaluation.Name && stage != Invitation.Name && stage != Again.Name {
+	if !slices.Contains([]string{Evaluation.Name, Invitation.Name, Change.Name, Again.Name}, stage) {
 		return nil, nil
 	}
 	r, err := Read(ctx, i, number)
+	if r != nil && stage == Change.Name && r.Form.hasReviewedScoring() {
+		return noticeScoringFields, err
+	}
 	if r != nil && stage != Evaluation.Name {
 		if r.Form.IsLot() {
 			return []string{"lots"}, err

@@ -1,6 +1,8 @@
 package purchase
 
 import (
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -11,8 +13,8 @@ var (
 		AwaitsCorrection: true,
 		Basis:            newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{Corrects: true,
-			Asks: append([]string{"open", "open_at", "place", "sole", "sole_experts", "finance"}, noticeScoringFields...), Anew: true,
-			Writes: []string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}},
+			Asks: []string{"open", "open_at", "place", "deposit_account", "sole", "sole_experts", "finance"}, Anew: true,
+			Writes: append([]string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}, noticeScoringFields...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
 	Objections = procedure.Stage{Name: "argument", Title: "单一来源异议", Segment: "采购", Does: "核对公示期内的异议，有异议的组织补充论证", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
@@ -46,6 +48,7 @@ var (
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确定这名供应商", Said: "已确定", Effect: procedure.Forward, Then: []string{Result}},
 			{Answer: Next, Label: "依法不能确定，改由下一名", Said: "改由下一名", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{Decided}},
+			{Answer: Anew, Label: "不再递补，重新采购", Said: "重新采购", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
@@ -53,7 +56,7 @@ var (
 		Options: publishOnlyOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
-		Editing: procedure.Editing{Corrects: true, Writes: append([]string{"qualifications", "survey", "asked", "heard"}, planFields...)},
+		Editing: procedure.Editing{Corrects: true, Writes: slices.Concat(needFields, planFields)},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "重新采购", Said: "重新采购", Effect: procedure.Forward, Then: []string{Start}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -77,6 +80,14 @@ var (
 	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
 )
+
+// AwardWithoutRestart returns the stage Award without the answer Anew, which is open only once a candidate has dropped out
+// (政府采购法实施条例 art. 49).
+func AwardWithoutRestart() procedure.Stage {
+	s := Award
+	s.Options = slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == Anew })
+	return s
+}
 
 // SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.
 const SigningClock = "signing"

@@ -31,6 +31,8 @@ type State struct {
 	// isInviting reports that the invitation has been answered, and its notice is not published yet.
 	isInviting bool
 	Documents  calendar.Date // the day on which the documents were last published or corrected
+	// Amended is the last day on which the published documents of the current round were changed, or zero.
+	Amended calendar.Date
 	// Candidate is the current candidate's place in the ranking; 0: nobody is ranked yet.
 	Candidate int
 	Setback   Setback
@@ -142,6 +144,7 @@ const (
 	TooFewValid
 	NoCandidateLeft
 	RemedyUpheld
+	BuyerRestarts // the buyer has chosen a new round over the next candidate
 )
 
 // Refund is the first return of the losers' deposits in the current round.
@@ -210,8 +213,12 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)
-	if made, _ := m.AsCorrected(); made.GoesBack {
+	made, isCorrection := m.AsCorrected()
+	if made.GoesBack {
 		return s.resumeTender(m)
+	}
+	if isCorrection && s.IsStageOpen(Change.Name) {
+		s.Amended = calendar.DateOf(m.At)
 	}
 	switch p := payload.(type) {
 	case procedure.Entered:
@@ -333,6 +340,8 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 		return
 	case Next:
 		s.Setback = NoCandidateLeft
+	case Anew:
+		s.Setback = BuyerRestarts
 	case Hold:
 		s.Setback = ObjectionUpheld
 	}
@@ -405,10 +414,14 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	}
 	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
 	switch day, place := calendar.DateOf(n.At), awardedPlace(n.What); {
+	case n.What == NoticeIntent:
+		s.Days[Intent] = day
 	case n.What == NoticeStart:
+		s.Amended = calendar.Date{}
 		s.currentRound().Invitation, s.Refund, s.isInviting = &n, Refund{}, false
 		s.addVersion(&p, Invitation)
 	case n.What == NoticeChange:
+		s.Amended = day
 		s.addVersion(&p, Change)
 	case place > 0:
 		s.voidResult(day, remedyUpheld)

@@ -68,7 +68,11 @@ func (s *scriptedTender) requireFinal(c *Case, values Object, remedy string) {
 // passReviews has the counsel and the review group agree, and expects that the finance department is not asked.
 func (s *scriptedTender) passReviews() {
 	s.Helper()
-	for _, stage := range []string{"counsel", "general", "focused"} {
+	stages := []string{"counsel", "general", "focused"}
+	if s.isSecondVersion() {
+		stages = []string{"counsel", "review"}
+	}
+	for _, stage := range stages {
 		require.Equal(s, []string{stage}, openStageNames(s.c))
 		s.answer(s.c, stage, "agree", nil).Must()
 	}
@@ -252,7 +256,7 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 
 		s.answer(s.c, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
 		requireWords(t, noticeTexts(s.c, "start")[0], "930,000.00 元")
-		s.requireFinal(s.c, Object{"budget": 920_000_00}, "澄清和修改")
+		s.requireFinal(s.c, Object{"need": "只送餐。"}, "澄清和修改")
 	})
 }
 

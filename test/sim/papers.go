@@ -85,7 +85,8 @@ func (c *Case) hasPassed(stage string) (passed bool) {
 			passed = slices.Contains([]procedure.Answer{procedure.Submit, procedure.Accept, procedure.Publish}, e.Value.Answer)
 		}
 	}
-	return passed
+	isAwardVoid := stage == "result" && (c.At("decide") || c.At("result") || c.At("again"))
+	return passed && !isAwardVoid
 }
 
 var (

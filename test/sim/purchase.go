@@ -32,9 +32,11 @@ type purchaseForm struct {
 	Communities                      []string
 	Budget, Weight, Deduction        int64
 	Criteria                         []struct {
-		Name string
-		Most int64
+		Name, Standard string
+		Most           int64
 	}
+	Version                  int
+	IntentOn                 calendar.Date `json:"intent_on"`
 	Parts                    []struct{ Day calendar.Date }
 	Urgent                   bool
 	Start, Open, From, Until calendar.Date
@@ -74,6 +76,12 @@ func filePurchase(w *World) {
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
 	form["budget"] = budget
+	if w.Chance(70) {
+		form["version"] = 2
+	}
+	if channel != "below_limit" && w.Chance(10) {
+		form["intent_on"] = w.Today().AddDays(-w.Between(0, 60)).String()
+	}
 	if channel != "below_limit" && channel != "sole_source" {
 		reserve(w, form, budget)
 		if w.Chance(40) {
@@ -136,7 +144,9 @@ type purchaseRun struct {
 	expected []*bid    // not handed in yet
 	bids     []*bid
 	finals   finalRun
-	scoring  string // the rules when the offers were opened
+	scoring  string      // the rules when the offers were opened
+	reviewed string      // the rules that the review group has passed
+	refusers []*supplier // who may not bid again, having refused to sign
 	passed   map[string]calendar.Date
 
 	winner      *bid
@@ -165,7 +175,7 @@ func drivePurchase(c *Case) Driver {
 	}
 	return Driver{
 		Judges: func(stage string) bool {
-			return slices.Contains([]string{"funding", "counsel", "general", "focused", "decide", "renewal_funding"}, stage)
+			return slices.Contains([]string{"funding", "counsel", "review", "general", "focused", "decide", "renewal_funding"}, stage)
 		},
 		Step: func() {
 			p.handIn()
@@ -187,6 +197,7 @@ func (p *purchaseRun) answer(t *Turn) {
 		t.Form["survey"], t.Form["asked"], t.Form["heard"] = w.Today().String(), supplierNames[:3], "采纳了增加回访的意见"
 		p.postponeTerm(t, laterDay(w.Today(), t.day("start")).AddDays(45))
 		tenderIfSplit(t)
+		p.settleScoring(t)
 	case "start":
 		p.invite(t)
 	case "change":
@@ -208,6 +219,7 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "again":
 		p.restart(t)
 		tenderIfSplit(t)
+		p.settleScoring(t)
 	case "signed":
 		p.sign(t)
 	case "accepted":
@@ -246,8 +258,8 @@ func (p *purchaseRun) answer(t *Turn) {
 func (p *purchaseRun) fillOptional(t *Turn) {
 	w := p.W
 	w.fillOptional(t.Form, map[string]Object{
-		"need":   {"qualifications": "有养老服务的经验"},
-		"start":  {"place": "街道办事处 201 室"},
+		"need":   {"qualifications": "有养老服务的经验", "advance_rate": 10, "bond_rate": 2},
+		"start":  {"place": "街道办事处 201 室", "deposit_account": "示例-街道办事处 6200 0001"},
 		"change": {"change_was": "每月回访一次。"},
 		"report": {"meeting": Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "没有不同意见"}},
 		"result": {"awardee": Object{"address": "江宁路 20 号", "phone": "010-5550166"}},
@@ -285,7 +297,14 @@ func (p *purchaseRun) invite(t *Turn) {
 	if t.Doubtful = w.Upset(8); t.Doubtful {
 		t.Form["open"] = t.day("open").AddDays(-w.Between(1, 9)).String()
 	}
-	if slices.Contains(p.stage("start").Asks, "weight") {
+	if p.form.Version < 2 || w.Upset(15) { // rules that were reviewed are reviewed again
+		p.chooseScoring(t)
+	}
+}
+
+// settleScoring writes the scoring rules before the reviews, where the purchase has them reviewed.
+func (p *purchaseRun) settleScoring(t *Turn) {
+	if p.form.Version >= 2 {
 		p.chooseScoring(t)
 	}
 }
@@ -293,6 +312,8 @@ func (p *purchaseRun) invite(t *Turn) {
 // chooseScoring writes scoring rules that the law admits.
 func (p *purchaseRun) chooseScoring(t *Turn) {
 	w, f := p.W, p.form
+	f.Channel, _ = t.Form["channel"].(string)
+	f.Reserve, _ = t.Form["reserve"].(string)
 	for _, field := range []string{"weight", "deduction", "criteria"} {
 		delete(t.Form, field)
 	}
@@ -302,8 +323,10 @@ func (p *purchaseRun) chooseScoring(t *Turn) {
 	if f.scored() {
 		weight := w.Between(10, 30)
 		t.Form["weight"] = weight
-		if w.Chance(40) {
-			t.Form["criteria"] = []Object{{"name": "服务方案", "most": 40}, {"name": "人员", "most": 60 - weight}}
+		if w.Chance(40) || f.Version >= 2 {
+			t.Form["criteria"] = []Object{
+				{"name": "服务方案", "most": 40, "standard": "每缺一个方面扣 10 分"}, {"name": "人员", "most": 60 - weight, "standard": "每有一人持证得 5 分"},
+			}
 		}
 	}
 }

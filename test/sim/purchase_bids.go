@@ -121,6 +121,7 @@ func (p *purchaseRun) open(t *Turn) {
 			row["price"] = b.submitted
 		}
 		p.registerMembers(t, b, row)
+		p.excludeRefuser(t, b, row)
 		if b.online && w.Upset(3) { // overlooked
 			t.Doubtful = true
 			continue
@@ -141,9 +142,9 @@ func (p *purchaseRun) evaluate(t *Turn) {
 	for _, field := range []string{"sheets", "ranking", "tie_by", "tie_note"} {
 		delete(t.Form, field)
 	}
-	if late := !slices.Contains(p.stage("start").Asks, "weight"); late || w.Upset(5) { // with the prices in sight
+	if w.Upset(5) { // with the prices in sight
 		p.chooseScoring(t)
-		t.Doubtful = !late
+		t.Doubtful = true
 	}
 	judges := p.committee(t)
 	criteria := t.Form["criteria"] != nil

@@ -44,9 +44,9 @@ func (t *Turn) allows(answer procedure.Answer) bool {
 var purchaseDetours = []detourOdds{
 	{"voices", procedure.AgreeIf, 5}, {"voices", procedure.Object, 5},
 	{"need", procedure.Abandon, 2}, {"funding", procedure.Return, 3}, {"funding", procedure.Refuse, 2},
-	{"counsel", procedure.Return, 3}, {"general", procedure.Return, 3}, {"focused", procedure.Return, 3},
+	{"counsel", procedure.Return, 3}, {"review", procedure.Return, 3}, {"general", procedure.Return, 3}, {"focused", procedure.Return, 3},
 	{"renewal_appraisal", procedure.Abandon, 15}, {"renewal_terms", procedure.Abandon, 8}, {"renewal_funding", procedure.Return, 15}, {"renewal_funding", procedure.Refuse, 8},
-	{"argument", "hold", 30}, {"change", procedure.Publish, 8}, {"decide", "next", 6}, {"signed", "declined", 6}, {"again", procedure.Abandon, 20},
+	{"argument", "hold", 30}, {"change", procedure.Publish, 8}, {"decide", "next", 6}, {"decide", "anew", 30}, {"signed", "declined", 6}, {"again", procedure.Abandon, 20},
 	{"opinion", procedure.Fair, 10}, {"opinion", procedure.Dissatisfied, 10}, {"termination", procedure.Abandon, 30},
 }
 

@@ -68,7 +68,7 @@ func (p *purchaseRun) chooseTerms(t *Turn) {
 	case w.Chance(20):
 		t.Form["ceiling"] = w.ceilingOf(p.form.Budget)
 	}
-	if stage == "change" {
+	if stage == "change" || p.form.Version >= 2 && p.reviewedAgain() {
 		return
 	}
 	t.Form["no_consortia"] = w.Chance(15)

@@ -31,6 +31,7 @@ func (p *purchaseRun) check() {
 			p.checkSuspension(data.Stage)
 		case procedure.StageLeft:
 			p.Decode(e.Data, &data)
+			p.noteDropout(data.Stage, data.Answer)
 			if p.left(data.Stage, data.Answer) {
 				p.passed[data.Stage] = calendar.DateOf(e.At)
 			}
@@ -39,6 +40,8 @@ func (p *purchaseRun) check() {
 			if e.Actor.User == "" { // an operator may post a notice again
 				p.posted(data.What, e)
 			}
+		case procedure.CaseCorrected:
+			p.reviewed = p.form.reviewedRules()
 		case procedure.CaseClosed:
 			p.checkEnd()
 			p.checkCancellation()
@@ -79,12 +82,8 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 	}
 	p.checkFirms(stage)
 	switch stage {
-	case "start":
-		p.rounds, p.invited = p.rounds+1, p.W.Today()
-		p.checkPreparation()
-		if !p.divided() {
-			p.expectBids()
-		}
+	case "review":
+		p.reviewed = p.form.reviewedRules()
 	case "signed":
 		p.checkSigning()
 		p.checkRenewal()
@@ -104,7 +103,14 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 
 // checkPreparation: budget, contract and need are reviewed before the notice, and the intention is public for 30 days (财库〔2020〕10号).
 func (p *purchaseRun) checkPreparation() {
-	for _, stage := range []string{"need", "funding", "counsel", "general", "focused"} {
+	stages := []string{"need", "funding", "counsel", "general", "focused"}
+	if p.form.Version >= 2 {
+		stages = []string{"need", "funding", "counsel", "review"}
+	}
+	if !p.form.IntentOn.IsZero() {
+		p.passed["intent"] = p.form.IntentOn
+	}
+	for _, stage := range stages {
 		if _, passed := p.passed[stage]; !passed {
 			p.Failf("purchase.unreviewed", "the notice is out, and %s was not passed", stage)
 		}
@@ -126,7 +132,17 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 		return
 	}
 	switch what {
+	case "intent":
+		p.passed[what] = calendar.DateOf(e.At)
+	case "change":
+		p.checkAsReviewed(text)
 	case "start":
+		p.rounds, p.invited = p.rounds+1, p.W.Today()
+		p.checkPreparation()
+		p.checkAsReviewed(text)
+		if !p.divided() {
+			p.expectBids()
+		}
 		must = append(p.form.noticeTerms(), yuan(p.form.Budget), p.form.From.Long())
 	case "contract":
 		if p.book != nil {
@@ -171,8 +187,8 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 		p.Failf("purchase.price-changed", "%s has offered %s: %s", won.name, yuan(won.price), notice)
 	}
 	valid := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool { return !b.valid })
-	least := map[string]int{"tender": 3, "negotiation": 3, "talks": 2}[p.form.Channel] // 财政部令第74号 art. 37, 财库〔2015〕124号
-	if len(valid) < least {
+	p.checkNoRefuser(won)
+	if len(valid) < p.form.leastBids() {
 		p.Failf("purchase.too-few-bids", "%s is awarded with %d valid bids", p.form.Channel, len(valid))
 	}
 	if p.form.scoringRules() != p.scoring {

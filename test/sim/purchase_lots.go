@@ -76,6 +76,7 @@ func (p *purchaseRun) inherit() {
 	}
 	if origin.winner == nil || origin.divided() {
 		maps.Copy(p.passed, origin.passed)
+		p.reviewed = origin.reviewed
 		return
 	}
 	winner := *origin.winner

@@ -98,6 +98,13 @@ func fillPurchasePosts(w *World, street string) {
 // prepare files a purchase, and plays it until its notice is due. An urgent one announces no intention.
 func (s *scriptedTender) prepare(form Object) {
 	s.c = mustFile(s.clerk(), "purchase", form)
+	if s.isSecondVersion() {
+		s.answer(s.c, "need", "submit", s.needFields(nil)).Must()
+		s.answer(s.c, "funding", "accept", nil).Must()
+		s.passReviews()
+		s.task(s.c, "start")
+		return
+	}
 	s.answer(s.c, "need", "submit", Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
 	s.answer(s.c, "funding", "accept", nil).Must()
 	s.answer(s.c, "counsel", "agree", nil).Must()
@@ -107,6 +114,18 @@ func (s *scriptedTender) prepare(form Object) {
 	s.answer(s.c, "general", "agree", nil).Must()
 	s.answer(s.c, "focused", "agree", nil).Must()
 	s.task(s.c, "start")
+}
+
+func (s *scriptedTender) isSecondVersion() bool { return s.c.Form()["version"] != nil }
+
+// needFields returns the answer to the need of version 2, with one factor of 80 points, and some fields replaced.
+func (s *scriptedTender) needFields(fields Object) Object {
+	return sampleform.Override(Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。",
+		"weight": 20, "deduction": 10, "criteria": oneFactor("每缺一个方面扣 10 分")}, fields)
+}
+
+func oneFactor(standard string) []Object {
+	return []Object{{"name": "服务方案", "most": 80, "standard": standard}}
 }
 
 // bidOnline has one of scriptedFirms register and hand in an offer.

@@ -210,6 +210,9 @@ func (p *purchaseRun) ruled(remedy *Case, answer procedure.Answer) {
 		p.suspended[remedy.Number] = p.W.Today()
 	case "next", "anew":
 		p.awardVoided = true
+		if answer == "next" {
+			p.checkEnoughLeft()
+		}
 		if p.CaseDetail.Case.State == procedure.Executing {
 			remedy.Failf("remedy.ruling-untrue", "the ruling is %s, and the contract goes on", answer)
 		}

@@ -31,7 +31,16 @@ async function completes(login, number, stage, answer, more, opinion) {
   await play.answer(login, number, stage, answer, { files: [await play.paper(login)], opinion, ...filled });
 }
 
-/** Publishes the notice with its scoring rules; on the wide screen with factors beside the price. */
+/** The factors beside the price: two on the wide screen, one on the phone. */
+const factors = {
+  wide: [
+    { name: "服务方案", most: 50, standard: "每缺一个方面扣 10 分" },
+    { name: "同类业绩", most: 30, standard: "每个项目得 10 分" },
+  ],
+  phone: [{ name: "服务方案", most: 80, standard: "每缺一个方面扣 10 分" }],
+};
+
+/** Publishes the notice. */
 async function publishes(page, size) {
   await page
     .locator(".actions")
@@ -45,26 +54,10 @@ async function publishes(page, size) {
   );
   assert.equal(await page.locator("#f_ceiling").count(), 0, "what earlier steps have settled is folded");
   await page.locator("#f_place").fill("街道办事处 301 室");
-  await page.getByText("开标以后不能再改").first().waitFor({ state: "attached" });
-  await page.locator("#f_weight").fill("20");
-  await page.locator("#f_deduction").fill("10");
-  const table = page.locator(".act fieldset", { hasText: "价格以外的评审因素" }).first();
-  for (const [i, [name, most]] of (size === "wide"
-    ? [
-        ["服务方案", "50"],
-        ["同类业绩", "30"],
-      ]
-    : []
-  ).entries()) {
-    await table.getByRole("button", { name: "增加一项" }).click();
-    await page.locator(`#f_criteria_${i}_name`).fill(name);
-    await page.locator(`#f_criteria_${i}_most`).fill(most);
-  }
   await page
     .locator(".act input[type=file]")
     .setInputFiles({ name: "磋商文件.txt", mimeType: "text/plain", buffer: Buffer.from("文件") });
   await page.getByText("磋商文件.txt").first().waitFor();
-  await page.getByText("开标以后不能再改").first().waitFor({ state: "detached" });
   await shot(page, `purchase-notice-${size}`);
   await page.locator(".act-buttons .ant-btn-primary").click();
   await page.locator(".act").waitFor({ state: "detached" });
@@ -133,12 +126,13 @@ for (const size of ["wide", "phone"]) {
         survey: (await now()).slice(0, 10),
         asked: ["示例-安康", "示例-暖阳", "示例-邻里"],
         heard: "增加助浴。",
+        weight: 20,
+        deduction: 10,
+        criteria: factors[size],
       });
       await play.answer("czj.bei", number, "funding", "accept");
       await completes(who.counsel, number, "counsel", "agree");
-      await play.answer(who.office, number, "intent", "publish");
-      await play.answer(who.review, number, "general", "agree");
-      await completes(who.review, number, "focused", "agree");
+      await completes(who.review, number, "review", "agree", undefined, "两项审查都没有发现问题。");
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(await now()) + 30 * day).toISOString(),
       });

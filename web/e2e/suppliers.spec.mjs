@@ -42,6 +42,7 @@ async function invited(who) {
   const { number } = await play.ask(who.office, "POST", "/cases", {
     kind: "purchase",
     form: {
+      version: 2,
       title: "居家养老服务",
       item: "居家养老服务",
       nature: "service",
@@ -67,12 +68,13 @@ async function invited(who) {
     survey: (await now()).slice(0, 10),
     asked: ["示例-安康", "示例-暖阳", "示例-邻里"],
     heard: "增加助浴。",
+    weight: 20,
+    deduction: 10,
+    criteria: [{ name: "服务方案", most: 80, standard: "每缺一个方面扣 10 分" }],
   });
   await play.answer("czj.bei", number, "funding", "accept");
   await completes(who.counsel, "counsel", "agree");
-  await play.answer(who.office, number, "intent", "publish");
-  await play.answer(who.review, number, "general", "agree");
-  await completes(who.review, "focused", "agree");
+  await play.answer(who.review, number, "review", "agree", { opinion: "两项审查都没有发现问题。" });
   await jump(new Date(Date.parse(await now()) + 30 * day).toISOString());
   await play.comes(who.office, number, "start");
   const { tasks } = await play.ask(who.office, "GET", `/cases/${number}`);

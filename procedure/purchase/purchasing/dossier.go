@@ -65,6 +65,10 @@ type Project struct {
 	Renewal     string // the terms of yearly renewal, in words
 	Lots        []LotTerms
 
+	DepositAccount string
+	// AdvanceRate and BondRate are the announced advance and performance bond, in percent of the price.
+	AdvanceRate, BondRate int64
+
 	Contact, Agency Party
 	AgencyFee       int64
 	WinnerPays      bool

@@ -10,6 +10,8 @@ import (
 type Criterion struct {
 	Name string `json:"name"`
 	Most int64  `json:"most"` // points
+	// Standard says what earns how many of the points.
+	Standard string `json:"standard,omitempty"`
 	// Objective marks follow from documentary evidence: all members give the same.
 	Objective bool `json:"objective,omitempty"`
 }

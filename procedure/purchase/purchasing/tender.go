@@ -111,3 +111,6 @@ const (
 	LetterReceipt   = "receipt"   // the buyer registers a timely one
 	LetterDismissal = "dismissal" // the buyer tells the sender that it is too late or too early
 )
+
+// ForfeitGrounds are the grounds on which a bidder's deposit is not returned (财政部令第74号 art. 20).
+const ForfeitGrounds = "截止以后撤回文件；提供虚假材料；除因不可抗力或者采购文件认可的情形以外，被选定后不签订合同；恶意串通；采购文件规定的其他情形"

@@ -170,10 +170,8 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, k *checker, r *pur
 	if _, opened := s.Days[purchase.Open]; opened && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
 		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
-	end, err := of.ChallengeDeadline(f.About, s, cal, pack, k.today)
-	if err != nil {
-		return err
-	}
+	end := of.ChallengeDeadline(f.About, s, cal, pack)
+	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
 	article := pack.Figures["challenge"].Source.Article
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
 	case end.IsZero():
@@ -182,6 +180,8 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, k *checker, r *pur
 		k.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
 	case s.Contracted && !signed.Before(f.Received):
 		k.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
+	case f.About == purchasing.AboutDocuments && f.Received.After(surely):
+		k.Fine("remedy.from_receipt", "received", "期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）", lawDetail)
 	}
 	return nil
 }

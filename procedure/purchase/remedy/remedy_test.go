@@ -134,8 +134,8 @@ func TestLetters(t *testing.T) {
 		"at the street's successor":       {ChallengeIntake, world{}, "XW-03", letter, "", ""},
 		"the result, a day later":         {ChallengeIntake, world{}, "XW-01", late(letter, "2026-11-05"), "remedy.late", "第十条"},
 		"the result is not known":         {ChallengeIntake, world{early: true}, "XW-01", letter, "remedy.early", ""},
-		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-19"), "", ""},
-		"the documents, a day later":      {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-20"), "remedy.late", "10月19日"},
+		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21"), "", ""},
+		"the documents, a day later":      {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"), "remedy.late", "10月21日"},
 		"a correction, on the last day":   {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21"), "", ""},
 		"a correction, a day later":       {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"), "remedy.late", "10月21日"},
 		"a step, on the last day":         {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutSteps }), "2026-10-30"), "", ""},
@@ -321,7 +321,7 @@ func TestRefusedRulings(t *testing.T) {
 		want []procedure.Answer
 	}{
 		"nobody is ranked":   {nil, []procedure.Answer{purchase.Next, Compensate}},
-		"the first of two":   {[]procedure.Event{candidate(1)}, []procedure.Answer{Compensate}},
+		"the first of two":   {[]procedure.Event{candidate(1)}, []procedure.Answer{purchase.Next, Compensate}},
 		"the last of two":    {[]procedure.Event{candidate(1), candidate(2)}, []procedure.Answer{purchase.Next, Compensate}},
 		"the round is void":  {[]procedure.Event{candidate(1), void}, []procedure.Answer{purchase.Next, Compensate}},
 		"during the service": {[]procedure.Event{candidate(1), serving()}, []procedure.Answer{purchase.Next, purchase.Anew}},

@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -62,8 +63,12 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if someServed { // the other lots can still start anew
 		delete(refused, Compensate)
 	}
-	if !r.Form.HasNextCandidate(r.State) || !r.Filed.State.Open() {
-		refused[purchase.Next] = refuse("现在没有下一名候选供应商：影响结果的，请选择重新采购")
+	if why := r.Form.WhyNoNextCandidate(r.State); why != "" || !r.Filed.State.Open() {
+		refused[purchase.Next] = refuse(cmp.Or(why, "现在没有下一名候选供应商") + "：影响结果的，请选择重新采购")
+	}
+	isUnamended := r.State.IsStageOpen(purchase.Change.Name) && r.State.Amended.Before(form.Received)
+	if form.About == purchasing.AboutDocuments && isUnamended {
+		refused[procedure.Keep] = refuse("对采购文件的质疑成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复")
 	}
 	return refused, nil
 }

@@ -152,6 +152,7 @@ export function valueText(
       return ticked.map(([key, s]) => s.title ?? key).join("、") || "无";
     }
     return Object.entries(schema.properties)
+      .filter(([key]) => widgets[`${field}.${key}`] !== "hidden")
       .flatMap(([key, s]) => {
         const text =
           valueText(s, inner[key], `${field}.${key}`, widgets, unitName) || (s.type === "boolean" ? "否" : "");

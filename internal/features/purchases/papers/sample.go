@@ -26,7 +26,9 @@ func sampleCases() (purchase, grant caseFile) {
 		Communities: []string{"0101"}, Channel: rules.Talks, Budget: 960_000_00, Ceiling: 950_000_00, Deposit: 10_000_00, From: sampleDay(5, 1), Until: sampleDay(12, 31),
 		Contact:        purchasing.Party{Name: "示例-周六", Phone: "010-5550100", Address: "示例路 1 号"},
 		Qualifications: "具有食品经营许可证", Consortia: true, Closes: sampleDay(3, 15), ClosesAt: "09:30", Place: "街道办事处三楼会议室", Weight: 20, Deduction: 10,
-		Criteria: []purchasing.Criterion{{Name: "服务方案", Most: 50}, {Name: "人员和业绩", Most: 30, Objective: true}}, TieRule: "按技术指标优劣排序"}
+		Criteria: []purchasing.Criterion{{Name: "服务方案", Most: 50, Standard: "完整具体的得 50 分，每缺一个方面扣 10 分"},
+			{Name: "人员和业绩", Most: 30, Objective: true, Standard: "每个同类项目得 5 分，最多 30 分"}},
+		TieRule: "按技术指标优劣排序"}
 	yes, no := true, false
 	marks := func(plan, total string) []purchasing.Marks {
 		m := purchasing.Marks{ByFactor: []string{plan, "25"}, Total: total}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
@@ -23,6 +24,8 @@ type Solicitation struct {
 	Ceiling      string       `doc:"最高限价,required" help:"元；没有另设的是预算。分包的见各包"`
 	Lots         []Lot        `doc:"采购包,required" help:"不分包的没有"`
 	Deposit      string       `doc:"保证金" help:"元；不收取的为空"`
+	Account      string       `doc:"保证金账户" help:"户名、开户行和账号；没有填写的为空"`
+	Forfeits     string       `doc:"不予退还的情形" help:"保证金在哪些情形下不退还"`
 	RefundLosers int64        `doc:"未成交退还期限" help:"通知书发出后多少个工作日内退还保证金"`
 	RefundWinner int64        `doc:"成交退还期限" help:"合同签订后多少个工作日内退还保证金"`
 	Closes       string       `doc:"截止时间,required" help:"日期和钟点，也是开启的时间"`
@@ -67,7 +70,7 @@ type Scoring struct {
 type Factor struct {
 	Name string `doc:"因素" help:"名称"`
 	Most int64  `doc:"分值" help:"最高几分"`
-	Kind string `doc:"评分方式" help:"客观分或者由评审人员独立打分"`
+	Kind string `doc:"评分方式" help:"评分标准，以及是客观分还是由评审人员独立打分"`
 }
 
 // scoredFactors returns p's scoring factors other than price. If a scored method has none, one factor gets all the non-price points.
@@ -80,6 +83,9 @@ func scoredFactors(p purchasing.Project) (all []Factor) {
 		f := Factor{Name: c.Name, Most: c.Most, Kind: "评审人员各自独立打分"}
 		if c.Objective {
 			f.Kind = "客观分，按证明材料认定，各人须一致"
+		}
+		if standard := strings.Join(strings.Fields(c.Standard), " "); standard != "" {
+			f.Kind = procedure.FullStop(standard) + "（" + f.Kind + "）"
 		}
 		all = append(all, f)
 	}
@@ -124,6 +130,9 @@ func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
 		Special: nonBlankLines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirmTerms(s.Project), Competes: s.TieRule != "", Negotiated: isNegotiated(s.Channel),
 		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"], RefundLosers: f.Figures["bond_losers"], RefundWinner: f.Figures["bond_winner"]}
+	d.Account, d.Forfeits = strings.TrimSpace(s.DepositAccount), purchasing.ForfeitGrounds
+	d.Advance = textIf(s.AdvanceRate > 0, fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", s.AdvanceRate))
+	d.Bond = textIf(s.BondRate > 0, fmt.Sprintf("为合同金额的 %d%%", s.BondRate))
 	switch {
 	case s.Replaced && d.Status == "":
 		d.Status = "本文件已经更正，以更正后的文件为准"

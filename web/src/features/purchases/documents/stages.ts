@@ -19,7 +19,9 @@ const scores: [string, string][] = [
 
 const byStage: Record<string, Record<string, StageDocuments>> = {
   purchase: {
+    need: solicitation,
     counsel: reviewed,
+    review: reviewed,
     general: reviewed,
     focused: reviewed,
     start: solicitation,

@@ -68,7 +68,7 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
           <tr>
             <th scope="col">评分表</th>
             {criteria.map((c) => (
-              <th key={c.name} scope="col">
+              <th key={c.name} scope="col" title={c.standard}>
                 {c.name}
                 <small>
                   {c.most} 分{c.objective && "，客观"}

@@ -1,0 +1,81 @@
+package purchase
+
+import (
+	"fmt"
+
+	"gongzhi/rules"
+)
+
+// AnnouncedPayment has the terms of payment that the documents announce, in percent of the contract price.
+type AnnouncedPayment struct {
+	AdvanceRate int64 `json:"advance_rate,omitempty"`
+	BondRate    int64 `json:"bond_rate,omitempty"` // 履约保证金
+}
+
+var announcedPaymentFields = []string{"advance_rate", "bond_rate"}
+
+// rateText states a share of the contract price; empty for 0.
+func rateText(percent int64) string {
+	if percent == 0 {
+		return ""
+	}
+	return fmt.Sprintf("合同金额的 %d%%", percent)
+}
+
+func (k *checker) checkAnnouncedPayment() {
+	if k.form.BondRate > k.rule.PerformanceBond {
+		k.Block(rules.CodeBond, "bond_rate", "履约保证金不得超过合同金额的 %d%%（%s第四十八条）", k.rule.PerformanceBond, lawDetail)
+	}
+}
+
+// proposeAnnouncedPayment adds the announced advance and bond for a price to the proposals of the signing.
+func (f Form) proposeAnnouncedPayment(proposed map[string]any, price int64) {
+	if f.AdvanceRate > 0 {
+		proposed["advance"] = price * f.AdvanceRate / 100
+	}
+	if f.BondRate > 0 {
+		proposed["performance_bond"] = price * f.BondRate / 100
+	}
+}
+
+// checkPaymentAsAnnounced doubts an advance or a bond that differs from the announced one by more than a rounding to yuan. An attached
+// file may have announced it, or the supplier may have waived the advance.
+func (k *checker) checkPaymentAsAnnounced(price int64) {
+	f := k.form
+	compare := func(field, what string, fen, rate int64) {
+		announced := price * rate / 100
+		switch {
+		case max(fen-announced, announced-fen) < 100:
+		case rate > 0:
+			k.Doubt("purchase."+field, field, "采购文件写的%s是%s，即 %s 元，合同里是 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
+				what, rateText(rate), rules.Yuan(announced), rules.Yuan(fen), lawBuy)
+		case f.hasReviewedScoring():
+			k.Doubt("purchase."+field, field, "采购文件没有写%s，合同里却有 %s 元：请核对，不得改变实质性内容（%s第四十六条）", what, rules.Yuan(fen), lawBuy)
+		case field == "performance_bond":
+			k.Warn("purchase."+field, field, "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）", lawDetail)
+		}
+	}
+	compare("advance", "预付款", f.Advance, f.AdvanceRate)
+	compare("performance_bond", "履约保证金", f.Bond, f.BondRate)
+}
+
+// mostAheadPercent is by how many percentage points the share of the price that is due may exceed the share of the term that has passed.
+const mostAheadPercent = 30
+
+// doubtEarlyInstalments doubts the first part by whose end far more of the price is due than of the service has been given.
+func (k *checker) doubtEarlyInstalments(price int64) {
+	f := k.form
+	days := int64(f.From.DaysUntil(f.Until) + 1)
+	if price <= 0 || days <= 0 {
+		return
+	}
+	var due int64
+	for i, p := range f.Parts {
+		due += p.Price
+		served := int64(f.From.DaysUntil(p.Day) + 1)
+		if i+1 < len(f.Parts) && due*100/price-served*100/days > mostAheadPercent {
+			k.Doubt("purchase.early_part", "parts", "到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款", i+1, served, days, due*100/price)
+			return
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package purchase
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// clause is the part of a pattern that stays within one clause of a sentence.
+const clause = `[^，。；,;\n]`
+
+// barriers are wordings that may keep suppliers out without a reason in the service (政府采购法实施条例 art. 20). Words prove nothing, so
+// the reviewers decide.
+var barriers = []struct {
+	what    string
+	wording *regexp.Regexp
+}{
+	{"限定供应商的所在地或者业绩的地域", regexp.MustCompile(`(?:[本我](?:地|省|市|区|县|街道|镇|乡|社区|辖区)|当地|辖区内)` +
+		`(?:` + clause + `{0,6}(?:注册|登记的|纳税|设立|设有|分支机构|分公司|办公场所|业绩|获奖|奖项)|内?的?(?:单位|企业|公司|供应商|机构|社会组织))` +
+		`|在` + clause + `{1,12}[省市区县道]内?(?:注册|登记|纳税)|注册地|(?:不接受|排除|不含|不得为)外地`)},
+	{"以规模为条件", regexp.MustCompile(`注册资[本金]|资产总额|净资产|营业收入|营业额|年利润|纳税额|从业人员(?:人数|不少于|达到|\d)`)},
+	{"以经营年限为条件", regexp.MustCompile(`(?:成立|注册|设立|经营)` + clause + `{0,5}[\d一二两三四五六七八九十]+周?年|(?:成立|注册|经营)年限`)},
+	{"限定所有制或者组织形式", regexp.MustCompile(`国有企业|国有控股|国企|民营企业|外资|所有制`)},
+	{"指定品牌或者供应商", regexp.MustCompile(`指定的?(?:品牌|商标|供应商|厂家)`)},
+}
+
+// findBarriers returns a warning for each kind of barrier in the need, the qualifications, the factors and the last correction.
+func (f Form) findBarriers() (found procedure.Findings) {
+	scan := func(field, where, text string) {
+		for _, b := range barriers {
+			if words := b.wording.FindString(strings.ReplaceAll(text, " ", "")); words != "" {
+				found.Warn("purchase.barrier", field, "%s里的“%s”可能是%s，会排斥别的供应商：与履行合同无关的，请删去（%s第二十条）", where, words, b.what, lawDetail)
+			}
+		}
+	}
+	scan("need", "需求", f.Need)
+	scan("qualifications", "资格要求", f.Qualifications)
+	for _, lot := range f.Lots {
+		scan("lots", "采购包的需求", lot.Need)
+	}
+	for _, c := range f.Criteria {
+		scan("criteria", "评审因素", c.Name+"\n"+c.Standard)
+	}
+	scan("change", "澄清、修改的内容", f.Change)
+	return found
+}
+
+// doubtUnreviewedBarriers records the barriers that an answer publishes without a review. If it leads to a review, it only warns of them.
+func (k *checker) doubtUnreviewedBarriers() {
+	known := k.Stored.findBarriers()
+	isReviewed := k.form.findLapse(Invitation.Name, k.Stored).Reviews
+	for _, barrier := range k.form.findBarriers() {
+		if !slices.Contains(known, barrier) {
+			barrier.Doubt = !isReviewed
+			k.Findings = append(k.Findings, barrier)
+		}
+	}
+}

@@ -1,0 +1,69 @@
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// A correction of openTerms after the invitation is a modification of the documents (政府采购法实施条例 art. 31). It has the same last day.
+
+// isTakingOffers reports whether an invitation is out, and its offers have not closed.
+func isTakingOffers(p procedure.Progress) bool {
+	closed := max(purchasing.LastEntry(p.History, Opening.Name), purchasing.LastEntry(p.History, Again.Name))
+	return p.Closing == nil && tenderStart(p) > closed
+}
+
+// hasPublishedLots reports whether an invitation binds a purchase that is divided, or one of its lots.
+func hasPublishedLots(p procedure.Progress) bool {
+	return areTermsPublished(p) && onceForm(func(f Form) bool { return f.IsLot() || len(f.Lots) > 0 })(p)
+}
+
+// lastDayToAmend returns the last day on which the documents can change without a later closing; zero if the method has none.
+func (i intake) lastDayToAmend(ctx context.Context, f Form, h procedure.History) (calendar.Date, error) {
+	pack, cal, err := procedure.LoadLaw(ctx, i, h.Pinned, PackID)
+	if err != nil || f.Open.IsZero() {
+		return calendar.Date{}, err
+	}
+	plan, err := MakePlan(cal, Draft{Channel: f.Channel, Start: f.Start, Chosen: map[string]calendar.Date{Open: f.Open}}, pack)
+	step, _ := plan.Step("clarify")
+	return step.Day, err
+}
+
+// refuseLateTerms refuses a correction of openTerms that leaves suppliers less than the legal time. It runs again at each confirmation.
+func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progress) error {
+	isTerm := func(field string) bool { return slices.Contains(openTerms, field) }
+	if !isTakingOffers(p) || !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
+		return nil
+	}
+	f, err := Parse(p.Form)
+	if err != nil {
+		return err
+	}
+	last, err := i.lastDayToAmend(ctx, f, p.History)
+	if err != nil || last.IsZero() || !p.Today.After(last) {
+		return err
+	}
+	return procedure.Conflictf("purchase.late_change", "离响应截止太近，这样的更正最迟须在%s公布（%s第三十一条）。请先在「%s」里顺延截止时间，再更正或者确认。",
+		last.Long(), lawDetail, Change.Title)
+}
+
+// warnOfClosing returns the warnings that say by when a correction of the invitation must be confirmed.
+func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Consequence, error) {
+	if !isTakingOffers(procedure.Progress{History: r.State.History}) {
+		return nil, nil
+	}
+	last, err := i.lastDayToAmend(ctx, r.Form, r.State.History)
+	soon := "响应在 " + r.Form.ClosingText() + " 截止。请确认的人在此以前办理，供应商才来得及看到更正公告。"
+	inTime := soon
+	if !last.IsZero() {
+		inTime = last.Long() + "当天或者以前确认并公布的，响应截止时间不变；再晚就要先在「" + Change.Title + "」里顺延。"
+	}
+	return []procedure.Consequence{
+		{Trigger: procedure.Trigger{Fields: openTerms}, Warning: inTime},
+		{Trigger: procedure.Trigger{Fields: []string{"title", "contact", "place", "agency", "deposit_account"}}, Warning: soon},
+	}, err
+}

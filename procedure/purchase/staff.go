@@ -1,0 +1,51 @@
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// loadStaff sets c.Staff and c.Counsels, if the form names an expert.
+func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
+	if !slices.ContainsFunc(f.Judges, func(j rules.Assessor) bool { return j.Expert }) {
+		return nil
+	}
+	roles := slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return r.Level() != procedure.Street })
+	for _, role := range append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member) {
+		people, err := i.Incumbents(ctx, procedure.Holder{Unit: c.Unit, Role: role}, c.Today.String())
+		if err != nil {
+			return err
+		}
+		if role == procedure.StreetCounsel {
+			c.Counsels = people
+		} else {
+			c.Staff = append(c.Staff, people...)
+		}
+	}
+	return nil
+}
+
+// checkExpertsAreOutsiders blocks the street's own staff as drawn experts (财政部令第87号 art. 47, 第74号 art. 7), and doubts its counsel.
+func (k *checker) checkExpertsAreOutsiders() {
+	if !k.form.isCompetitive() {
+		return
+	}
+	article := lawOtherways + "第七条"
+	if k.form.Channel == rules.Tender {
+		article = lawTender + "第四十七条"
+	}
+	for i, judge := range k.form.Judges {
+		isJudge := func(p procedure.Person) bool { return identity.SameName(p.Name, judge.Name) }
+		switch {
+		case !judge.Expert:
+		case slices.ContainsFunc(k.Staff, isJudge):
+			k.Block("purchase.own_expert", "judges", "%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位", judge.Name, article)
+		case slices.ContainsFunc(k.Counsels, isJudge):
+			k.Doubt("purchase.own_expert", "judges", "第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
+		}
+	}
+}

@@ -82,6 +82,8 @@ type Election struct {
 	Barred []string `json:"barred,omitempty"`
 	// BarredBefore are those of Barred who were known to be so before this ballot. Votes for them keep nobody else from a seat.
 	BarredBefore []string `json:"-"`
+	// Announced are those whom an earlier count of this ballot has elected. Nobody displaces them when others leave.
+	Announced []Seated `json:"-"`
 	// Withdrawn are candidates who have withdrawn or died: see Refill.
 	Withdrawn []string `json:"withdrawn,omitempty"`
 	// Retired are people who have died, or have withdrawn once the poll had begun. Their votes are counted, and they take no seat.

@@ -82,7 +82,7 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	_, apart := c.e.findContest(WomanMember)
 	if c.revote == nil && c.err == nil {
 		sortByVotes(passed)
-		in, ok := c.pickWinners(o, passed, contest.Seats, o == Member && !apart && !c.hasWoman())
+		in, ok := c.keepAnnounced(o, passed, contest.Seats, o == Member && !apart && !c.hasWoman())
 		if ok {
 			r.Settled = c.seatWinners(o, in)
 		} else {
@@ -115,6 +115,23 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 		r.ForWomen = min(r.Open, 1)
 	}
 	return r
+}
+
+// keepAnnounced returns those of passed who were announced as elected, followed by whom pickWinners gives the other seats.
+func (c *seating) keepAnnounced(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
+	var kept []Votes
+	for _, s := range c.e.Announced {
+		if s.Office == o {
+			kept = append(kept, selectByName(passed, []Votes{{Name: s.Name}})...)
+		}
+	}
+	free := seats - int64(len(kept))
+	if free <= 0 {
+		return kept, true
+	}
+	others := filterVotes(passed, func(v Votes) bool { return !slices.Contains(kept, v) })
+	in, ok = c.pickWinners(o, others, free, needsWoman && !slices.ContainsFunc(kept, c.e.isWoman))
+	return slices.Concat(kept, in), ok
 }
 
 // pickWinners returns the winners among passed, the sorted people with enough votes. needsWoman gives one seat to the best-placed

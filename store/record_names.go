@@ -58,7 +58,8 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted
 		return none, err
 	}
 	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
-		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded, procedure.CaseCorrected, procedure.OpinionCorrected)
+		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded, procedure.CorrectionProposed, procedure.CaseCorrected,
+		procedure.OpinionCorrected)
 	if err != nil {
 		return none, err
 	}

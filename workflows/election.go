@@ -96,6 +96,7 @@ type rollState struct {
 	madeFor   calendar.Date // the election day at its publication; zero: there is none
 	outdated  bool          // it must be published again
 	hearing   bool          // objections to it are awaited or being answered
+	unheard   bool          // the objections to its last publication are not answered
 	renewing  bool
 }
 
@@ -111,7 +112,7 @@ type pollState struct {
 	closedTooEarly []int // the ballots whose polls were closed while people could still vote
 
 	listed      bool // the final list of candidates is published
-	crowdings   int  // how often a correction has changed whether a pre-selection is needed
+	crowdings   int  // how often a correction or a disqualification may have changed whether a pre-selection is needed
 	modeChanges int  // how often a correction has changed whether there are proxies
 }
 
@@ -132,6 +133,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c.endWhenVoid()
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
+	c.watchRemovals()
 	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.OnAmendment(election.MoveDay, func(k Case) { c.onLane(k).applyNewDay() })
 	c.OnAmendment(election.MoveNext, func(k Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })

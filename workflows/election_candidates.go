@@ -15,7 +15,7 @@ type ballotState struct {
 	counted     int        // the ballot that was counted last
 	kind        count.Kind // the kind of the counted ballot
 	retirements int        // how many late withdrawals and corrections its result takes into account
-	corrections int        // how often the list of void elections has been corrected
+	corrections int        // how often void elections were corrected, or candidates disqualified, after a ballot had opened
 	unvetted    int        // how many write-in winners have not been vetted
 }
 
@@ -94,7 +94,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 
 // renominateAfterWithdrawals has further people nominated if withdrawals during a ballot have left too few candidates (art. 18).
 func (c electionCase) renominateAfterWithdrawals() {
-	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.isOver() {
+	if c.Amendments(election.LateLeave)+c.Amendments(election.Disqualify) > 0 && c.matter.Short && !c.isOver() {
 		c.renominate()
 	}
 }

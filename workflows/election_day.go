@@ -186,13 +186,7 @@ func (c electionCase) votesAfterShortage() bool {
 func (c electionCase) handleWithdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
 		c.postNotices(election.StandDown.Name, procedure.Submit)
-		if c.matter.Short {
-			c.poll.pending++
-			c.poll.lacking = true
-			c.renominate()
-			c.poll.lacking = false
-			c.poll.pending--
-		}
+		c.refillCandidates()
 	}
 }
 

@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"time"
+
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
@@ -22,12 +24,13 @@ func (c electionCase) registerVoters() {
 }
 
 // publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the last days for
-// objections and for their answers.
-func (c electionCase) publishRoll() {
-	answer := c.decideByPlan(election.Roll)
-	if c.isOver() {
-		return
+// objections and for their answers. It returns false if the task has ended without an answer.
+func (c electionCase) publishRoll(how ...Option) bool {
+	answer := c.decideByPlan(election.Roll, how...)
+	if c.isOver() || answer == procedure.NoAnswer {
+		return false
 	}
+	c.roll.unheard = true
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
 	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath("objections from publication") {
@@ -38,12 +41,16 @@ func (c electionCase) publishRoll() {
 		}
 	}
 	c.postNotices(election.Roll.Name, answer)
+	return true
 }
 
-// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17).
+// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and removes the mark if the
+// day has been moved back.
 func (c electionCase) markRollIfOutdated() {
 	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.filing.Figures["postponement"]))) {
 		c.roll.outdated = true
+	} else if c.roll.outdated && c.usesNewPath("a roll holds again") {
+		c.roll.outdated = false
 	}
 }
 
@@ -66,7 +73,11 @@ func (c electionCase) republishRoll() {
 	if kept {
 		c.writeActivity("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.filing.Case)
 	}
-	c.publishRoll()
+	reopened := c.now(c.ctx)
+	if !c.publishRoll(Until(func() bool { return !c.roll.outdated })) && !c.isOver() {
+		c.resumeRoll(reopened)
+		return
+	}
 	if c.usesNewPath("objections to a renewed roll") { // voters who are missing now may object too
 		c.hearRollObjections()
 		return
@@ -74,6 +85,19 @@ func (c electionCase) republishRoll() {
 	if kept {
 		c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
 	}
+}
+
+// resumeRoll returns to the published roll, which was reopened for an election day that has been moved back. It publishes what was
+// changed since reopened.
+func (c electionCase) resumeRoll(reopened time.Time) {
+	if c.roll.unheard {
+		c.hearRollObjections()
+		return
+	}
+	if c.isRollCorrectedSince(reopened, c.matter.OnRoll) {
+		c.postNotices(election.Objections.Name, procedure.Publish)
+	}
+	c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
 }
 
 // hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and makes the roll
@@ -94,6 +118,7 @@ func (c electionCase) hearRollObjections() {
 	if answer == procedure.NoAnswer {
 		return
 	}
+	c.roll.unheard = false
 	if kept && c.usesNewPath("corrections of the roll") && c.isRollCorrected() {
 		answer = procedure.Publish
 	}
@@ -106,8 +131,13 @@ func (c electionCase) hearRollObjections() {
 // isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art. 17). It also
 // stores the current number of voters in c.matter.OnRoll.
 func (c electionCase) isRollCorrected() bool {
+	return c.isRollCorrectedSince(c.roll.published, c.matter.Voters)
+}
+
+// isRollCorrectedSince is isRollCorrected for the roll as it was at a time, with so many voters.
+func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 	var changes electorate.Changes
-	c.fail(readActivity(c.ctx, "核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))
+	c.fail(readActivity(c.ctx, "核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.filing.Case, at, voters))
 	c.matter.OnRoll = changes.Voters
 	return changes.Corrected
 }

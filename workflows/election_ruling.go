@@ -53,6 +53,9 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+	if c.matter.Own {
+		return c.correctFiledResult()
+	}
 	var notes []string
 	if c.matter.Above {
 		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
@@ -96,6 +99,15 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		}
 	}
 	return c.Close(procedure.Terminated, "")
+}
+
+// correctFiledResult has a filed result corrected although nobody has complained, and closes the case.
+func (c rulingCase) correctFiledResult() (procedure.Outcome, error) {
+	stage := c.matter.Level().Reseat
+	if c.decideAndPost(stage) != procedure.Submit {
+		return c.Close(procedure.Withdrawn, "不更正，选举结果不变")
+	}
+	return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, procedure.Submit))
 }
 
 const recountAdvice = "选举还没有备案的，在它的计票页重新录入计票单（还没有退回的，点「更正计票单」）；已经备案的，当众清点，把记录附在这里"

@@ -3,6 +3,7 @@ package workflows
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"gongzhi/internal/features/elections/count"
@@ -33,5 +34,22 @@ func candidatesLeave(s script, name, day string, facts json.RawMessage) script {
 	}, leaves(day+" 21:00", election.LateLeave), []scene{
 		does(day+" 22:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
 	})
+	return s
+}
+
+// peopleAreRemoved continues a script from the eve of its poll: the roll is corrected, the election committee changes (not in a
+// by-election), and the street disqualifies a candidate.
+func peopleAreRemoved(s script, name, eve string, facts json.RawMessage, stages ...procedure.Stage) script {
+	s.name, s.state, s.scenes = name, procedure.Terminated, slices.Clone(s.scenes)
+	for i, stage := range stages {
+		by, hour := organiser, fmt.Sprintf("%s %d:", eve, 15+i)
+		if stage.Name == election.Disqualify.Name {
+			by = street("XW-02")
+		}
+		answer := procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit, Amended: &procedure.Amended{Title: "选举", Facts: facts}}
+		s.scenes = append(s.scenes, does(hour+"00", "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: by}),
+			does(hour+"30", stage.Name, answer))
+	}
+	s.scenes = append(s.scenes, does(eve+" 22:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))
 	return s
 }

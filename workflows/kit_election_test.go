@@ -209,6 +209,8 @@ func electionScripts() []script {
 	return append(programmeScripts(), []script{
 		candidatesLeave(script{start: start, filing: electionFiling(func(*election.Form) {}), street: "XW-02", scenes: until("2026-11-22 01:00")},
 			"election-leave", "2026-11-22", electionForm(listed)),
+		peopleAreRemoved(script{start: start, filing: electionFiling(func(*election.Form) {}), street: "XW-02", scenes: until("2026-11-21 01:00")},
+			"election-removals", "2026-11-21", electionForm(listed), election.CorrectRoll, election.ChangeOrganisers, election.Disqualify),
 		{name: "election-after-party", start: start, filing: partyFirst(election.OrderWaits), state: procedure.Terminated, street: "XW-02", scenes: append(first[:5:5],
 			ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
 			brings("2026-10-30 10:00", "nomination", organiser, many),

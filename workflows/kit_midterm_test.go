@@ -131,6 +131,7 @@ func byElectionScripts() []script {
 		says("2027-05-14 20:00", "candidates_meeting", procedure.Submit, organiser),
 	}
 	left := candidatesLeave(play("", nil, append(slices.Clone(first), passes("2027-05-16 01:00"))...), "by-election-leave", "2027-05-16", byElectionFacts(all))
+	removed := peopleAreRemoved(play("", nil, first...), "by-election-removals", "2027-05-15", byElectionFacts(all), election.CorrectRoll, election.Disqualify)
 	first = append(first, counted("2027-05-16")...)
 	first = append(first, takes("2027-05-17 10:00", "arrange", organiser, func(f *byelection.Form) { all(f); f.Next = date("2027-05-23") }))
 	movesNext := func(moment string) scene {
@@ -192,7 +193,7 @@ func byElectionScripts() []script {
 		movesDay("2027-06-09 09:00", office), says("2027-06-09 10:00", "move_day", procedure.Abandon, office),
 		does("2027-06-10 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))...)
 	putOff.state = procedure.Terminated
-	return []script{left, putOff, ballotMoved,
+	return []script{left, removed, putOff, ballotMoved,
 		play("", []count.Judged{valid(rules.NextSecond, 0, 4), valid(rules.NextCompleted, 1, 5)}, first...),
 		older,
 		play("-roll", []count.Judged{few, valid(rules.NextCompleted, 1, 5)}, third...),

@@ -17,6 +17,7 @@ type ballotLog struct {
 	opened   []openedBallot // those that stand, in order
 	setAside []int          // the numbers of the others, ascending
 	reopened int            // the place of the ballot that a correction has reopened; 0: none
+	ordered  bool           // a complaint has ordered that correction, so nobody had to confirm it
 }
 
 type openedBallot struct {
@@ -39,7 +40,7 @@ func (l *ballotLog) number(place int) int {
 func (l *ballotLog) followCorrection(c Case, made procedure.Correction) {
 	for i := range l.opened {
 		if l.number(i+1) == made.Ballot {
-			l.reopened = i + 1
+			l.reopened, l.ordered = i+1, len(made.Confirmers) == 0
 		}
 	}
 	if made.Ballot == 0 && len(l.opened) > 0 {
@@ -78,7 +79,7 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 	}
 	c.writeActivity("退回计票单", countActivities.ReopenBallot, nil, c.filing.Case, l.number(n))
 	later := l.opened[n:]
-	c.Post(c.heading().ReopeningNotice(l.number(n), len(later) > 0))
+	c.Post(c.heading().ReopeningNotice(l.number(n), l.ordered, len(later) > 0))
 	result := c.countBallot(n, l.opened[n-1].kind, c.today())
 	if len(later) == 0 || c.isOver() {
 		return result

@@ -16,22 +16,23 @@ var revised = []exception{{"report", "topic community", "the resident may have c
 // rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
 var rewrites = map[string][]exception{
 	"annul_district":  {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
-	"reseat_district": {{"election-complaint", "reseated", "a case has either this stage or the street's"}},
+	"reseat_district": {{"election-complaint", "reseated voters erratum", "a case has either this stage or the street's"}},
 
 	"sort": revised, "grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
 	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
-	"request":          {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
-	"runoff":           {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
-	"method":           {{"election", "meetings", "a list to which each meeting adds its own row"}},
-	"roll":             {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
-	"nomination":       {{elections, "reinstated", "not stored; a repeated election takes back a death that the void one has recorded"}},
+	"request": {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
+	"runoff":  {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
+	"method":  {{"election", "meetings", "a list to which each meeting adds its own row"}},
+	"roll":    {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
+	"nomination": {{elections, "reinstated", "not stored; a repeated election takes back a death that the void one has recorded"},
+		{elections, "withdrawn deceased", "lists that grow from here on"}},
 	"preselection":     {{elections, "people", "a selection from the vetted list"}},
 	"revetting":        {{elections, "checks", "the vetting repeated, for further nominees"}},
 	"write_in_vetting": {{elections, "checks", "the vetting repeated, for write-ins"}},
 	"final": {{elections, "people", "a selection from the vetted list"},
-		{elections, "withdrawn deceased", "lists that grow from the pre-selection on"},
+		{elections, "withdrawn deceased", "lists that grow from the nomination on"},
 		{elections, "voters roll_note", "a roll on paper was corrected; it takes a reason, and a notice follows"},
 		{"election", "representatives women", "the same, where representatives vote"}},
 	"stand_down": {{elections, "people", "whoever steps in comes from the vetted list"},
@@ -62,8 +63,9 @@ var rewrites = map[string][]exception{
 var names = []exception{
 	{"admission", "contact", "free text that is shown and compared with nothing"},
 	{elections, "people.name staff.name proxies.voter proxies.agent", "a line of the voters' roll, where one was imported"},
+	{elections, "struck_voters.name added_voters", "a line of a roll that is kept on paper"},
 	{elections, "checks.name pre_votes.name runners.name", "a row that the case's record proposes"},
-	{elections, "cleared grounds.name namesakes ranking.name retired unfit", "computed from the record"},
+	{elections, "cleared disqualified grounds.name namesakes ranking.name retired unfit", "computed from the record"},
 	{elections, "withdrawn deceased barred", "a candidate, and somebody elected, of the case's record"},
 	{"election", "organisers reserves representatives supervisors", "free text: residents without accounts"},
 	{"by-election", "sitting.name", "a member of the sitting committee"},

@@ -17,11 +17,12 @@ func (i Shared) shownFields() map[string][]string {
 		Final.Name: {"ranking", "unfit"}, Renomination.Name: {"withdrawn", "deceased", "unfit"},
 		Count.Name: stations, AddStation.Name: stations, SuspendPoll.Name: stations, PollRuling.Name: {"day", "hours", "seal"},
 		VoidBox.Name: stations, Repoll.Name: stations, RevokeBox.Name: stations,
+		Disqualify.Name: {"disqualified"}, CorrectRoll.Name: {"voters"},
 		Review.Name: {"barred"},
-		"":          {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "barred", "supervisors"},
+		"":          {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred", "supervisors"},
 	}
 	if i.partial {
-		shows[""] = []string{"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "barred"}
+		shows[""] = []string{"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred"}
 	}
 	return shows
 }
@@ -40,10 +41,10 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	switch in.Stage {
 	case Vetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, Meeting.Name:
 		return f.briefOfNominees(), nil
-	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, WriteInVetting.Name, Bar.Name, Handover.Name, "":
+	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, Disqualify.Name, WriteInVetting.Name, Bar.Name, Handover.Name, "":
 		return s.Brief(f.Mode), nil
 	case Review.Name:
-		return i.briefOfReview(ctx, in.Number, f, s)
+		return i.briefOfReview(ctx, in, f, s)
 	}
 	return b, nil
 }
@@ -86,8 +87,15 @@ func (p Person) nominatorTitle() string {
 }
 
 // briefOfReview returns the result with what the street checks before it files it (备案), and the papers to compare it with.
-func (i Shared) briefOfReview(ctx context.Context, number string, f Form, s State) (procedure.Brief, error) {
-	b := s.Brief(f.Mode)
+func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form, s State) (procedure.Brief, error) {
+	b, number := s.Brief(f.Mode), in.Number
+	if err := i.addRemovals(ctx, &b, in, f, s); err != nil {
+		return b, err
+	}
+	s.addRollChanges(&b, f)
+	if short := s.describeTooFewOrganisers(f, s.Pinned.Figures["organisers_least"]); short != "" {
+		b.Findings.Warn("election.organiser", "", "%s，没有登记补推的人。", short)
+	}
 	if s.HasEntered(Meeting.Name) && !s.met {
 		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")
 	}

@@ -98,11 +98,6 @@ func (k *checker) checkRenomination(h *history) {
 			k.checkUnchanged(p, h.standing[at], "这里只能增加人选")
 		}
 	}
-	for _, p := range h.standing {
-		if indexOfPerson(k.form.People, p) < 0 && !p.isAmong(k.form.Withdrawn) {
-			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选。本人退出或者去世的，请在上面勾选", p.Name)
-		}
-	}
 	k.checkNominees(added)
 	if !second {
 		k.checkContests(exactly)
@@ -136,6 +131,7 @@ func (k *checker) checkBarredWinners(h *history) {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
 		case hasName(elected, name):
 			found = true
+			k.warnOfQuotaSeat(h, "barred", name)
 		case hasName(h.recorded.Barred, name):
 		case near >= 0:
 			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])

@@ -98,7 +98,7 @@ func (k *checker) checkMethod() {
 
 // checkVoterCount blocks a number of voters outside 1 to 1,000,000. If representatives vote, it warns if another number of them is listed.
 func (k *checker) checkVoterCount() {
-	if k.form.Voters < 1 || k.form.Voters > 1_000_000 {
+	if k.form.Voters < 1 || k.form.Voters > maxVoters {
 		k.Block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
 	}
 	if n := int64(len(k.form.Representatives)); k.form.Mode == rules.ResidentReps && n > 0 && n != k.form.Voters {
@@ -134,14 +134,7 @@ func (k *checker) checkNominees(people []Person) {
 			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
-	next := k.form.organiserSuccessors()
-	for i, name := range k.form.nominatedOrganisers() {
-		follows := "没有登记候补人员，须另行推选"
-		if i < len(next) {
-			follows = "由" + next[i] + "递补"
-		}
-		k.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, lawCommittee)
-	}
+	k.warnOfNominatedOrganisers()
 }
 
 func (k *checker) checkFinalListAndVoterCount() {

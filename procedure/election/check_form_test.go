@@ -104,5 +104,5 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	f.People[1].Name = "甲二" // who is nominated too
 	require.Equal(t, []string{"甲三"}, f.organiserSuccessors())
 	f.Reserves = nil
-	require.Contains(t, Check(f, Nomination.Name, procedure.Figures(pack(t)), day(t, "2026-10-30"))[0].Message, "须另行推选")
+	require.Contains(t, Check(f, Nomination.Name, procedure.Figures(pack(t)), day(t, "2026-10-30"))[0].Message, "另行推选以后")
 }

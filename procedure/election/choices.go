@@ -26,7 +26,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	}
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {
 		for _, p := range people {
-			if p.isAmong(h.withdrawn) || p.isAmong(elected) {
+			if p.isAmong(slices.Concat(h.withdrawn, f.Disqualified, elected)) {
 				continue
 			}
 			choice, err := p.choice()

@@ -22,7 +22,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: []string{"seal"},
 		Names: []string{"people.name", "people.relative", "checks.name", "grounds.name", "unfit", "cleared", "pre_votes.name",
-			"ranking.name", "withdrawn", "deceased", "retired", "barred"},
+			"ranking.name", "withdrawn", "deceased", "retired", "barred", "disqualified"},
 		Superseded: ListSupersededNotices, Refuse: i.refuseOtherCandidate,
 		Sections: [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
 		Consequences: []procedure.Consequence{
@@ -102,7 +102,7 @@ func peopleFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
 			Why:     "资格审查的结论是已经作出的决定", Basis: legalBasis(lawCommittee+"第十八条", "T"),
-			Instead: "误判为不合格的，公布正式候选人以前可以补充提名，再次审查；误判为合格而当选的，备案时点「有人当选无效」；其他情形，公布结果以后请发起「选举结果申诉」",
+			Instead: "误判为不合格的，公布正式候选人以前可以补充提名，再次审查；误判为合格的，请街道办理「" + Disqualify.Title + "」；已经备案的，请发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{

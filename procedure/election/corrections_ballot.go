@@ -28,7 +28,7 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},
 			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出", Basis: legalBasis(lawCommittee+"第八条、第十九条", "T"),
-			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，请发起「选举结果申诉」",
+			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，" + electing.OwnCorrectionAdvice,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"hours"}, Once: r.closesEarlier},

@@ -89,7 +89,7 @@ var (
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
 		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"reinstated"}},
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
 		Options: singleSubmitOption("提交资格审查")}
 	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
@@ -193,7 +193,8 @@ func Procedure() procedure.Procedure {
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
-			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
+			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers,
+			WriteInVetting, Review, Bar, Handover, Leaders},
 		Graph: flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true,
 		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields(), Fixed: []string{"version"}},
 	}

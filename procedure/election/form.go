@@ -37,8 +37,12 @@ type Form struct {
 
 	Voters int64 `json:"voters,omitempty"` // the size of the roll after its last correction
 	// RollNote says why Voters differs from the published size of a roll that is kept on paper.
-	RollNote string   `json:"roll_note,omitempty"`
-	People   []Person `json:"people,omitempty"` // nominees, and then candidates
+	RollNote string `json:"roll_note,omitempty"`
+	// StruckVoters and AddedVoters are the changes of such a roll since its publication: see CorrectRoll.
+	StruckVoters []StruckVoter `json:"struck_voters,omitempty"`
+	AddedVoters  []string      `json:"added_voters,omitempty"`
+
+	People []Person `json:"people,omitempty"` // nominees, and then candidates
 	// Withdrawn are candidates who have stood down after the final list: People has none of them once the form is parsed.
 	Withdrawn []string `json:"withdrawn,omitempty"`
 	Selection
@@ -167,7 +171,8 @@ func Stations(of []Station) []electing.Station {
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
 	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred,
-		Withdrawn: union(f.Withdrawn, f.stillUnfit()...), Retired: union(f.Retired, f.Died...)}
+		Withdrawn: union(f.Withdrawn, slices.Concat(f.stillUnfit(), f.Disqualified)...),
+		Retired:   union(f.retiredOrDead(), except(f.Disqualified, f.Barred)...)}
 	for _, p := range f.People {
 		if p.Sex == female {
 			e.Women = append(e.Women, p.Name)
@@ -246,6 +251,10 @@ type Facts struct {
 	Lacking bool `json:"lacking,omitempty"`
 	// Voided: the answer has found an elected write-in unfit.
 	Voided bool `json:"voided,omitempty"`
+	// Revises: the answer has disqualified or restored a person, and a result must be computed again.
+	Revises bool `json:"revises,omitempty"`
+	// ReplacesMore: a further nomination names a member of the election committee.
+	ReplacesMore bool `json:"replaces_more,omitempty"`
 	// Unlisted is how many nominees are missing from an imported roll of all voters.
 	Unlisted int `json:"unlisted,omitempty"`
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
@@ -288,23 +297,6 @@ func (f Form) caseTitle(community string) string {
 		return community + "居民委员会补选" + again
 	}
 	return fmt.Sprintf("%s第 %d 届居民委员会换届选举%s", community, f.Term, again)
-}
-
-// nominatedOrganisers returns the members of the election committee who were nominated and so leave it (art. 15).
-func (f Form) nominatedOrganisers() []string {
-	var out []string
-	for _, name := range f.Organisers {
-		if f.isNominee(name, "") {
-			out = append(out, name)
-		}
-	}
-	return out
-}
-
-// organiserSuccessors returns the first reserves who are not nominees, at most one for each of nominatedOrganisers.
-func (f Form) organiserSuccessors() []string {
-	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.isNominee(name, "") })
-	return free[:min(len(free), len(f.nominatedOrganisers()))]
 }
 
 // marginFigure returns the key of the figure that says how many more candidates than seats an office may have (差额).

@@ -21,6 +21,7 @@ var flowchart = graph.New(
 	graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
 	graph.Step(Committee).Entry(),
 	graph.Step(Method),
+	graph.Optional(ChangeOrganisers),
 	SharedSteps(nil),
 	graph.Together(graph.Step(Handover), graph.Step(Leaders)),
 	graph.End(),
@@ -56,7 +57,7 @@ func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
 		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
 		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
-		graph.Optional(StandDown, MoveDay, MoveNext, EarlyLeave, LateLeave),
+		graph.Optional(StandDown, MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll),
 		graph.Optional(IncidentStages()...),
 
 		graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name),

@@ -31,24 +31,21 @@ func (f Facts) Heading() Heading {
 	return Heading{Title: f.Title, Community: f.Name, Street: f.issuer("street")}
 }
 
-// ReopeningNotice returns the notice that the sheets of a ballot are entered again. used is true if people have voted in a later one.
-func (h Heading) ReopeningNotice(ballot int, used bool) procedure.Posted {
-	text := fmt.Sprintf("第 %d 次投票的计票单退回更正，由两人重新录入，经监票人确认以后重新公布结果。已经公布而还没有开始的再次投票暂不举行，仍然需要的另行公告。", ballot)
-	if used {
-		text += "此后已经进行的投票暂时封存：结果不变的仍然有效，结果改变的作废。"
-	}
-	return h.streetNotice(electing.NoticeReopened, "重新清点公告", text)
-}
-
 // SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the result of ballot.
 func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
-	text := fmt.Sprintf("重新清点以后，第 %d 次投票的结果已经改变。经街道决定，按原来的结果举行的第 %s 次投票作废，其中的选票不产生结果。",
+	text := fmt.Sprintf("计票单重新录入以后，第 %d 次投票的结果已经改变。经街道决定，按原来的结果举行的第 %s 次投票作废，其中的选票不产生结果。",
 		ballot, strings.Join(procedure.Map(later, strconv.Itoa), "、"))
 	return h.streetNotice(electing.NoticeSetAside, "投票作废公告", text)
 }
 
 func (h Heading) streetNotice(what, subject, text string) procedure.Posted {
 	return procedure.Posted{What: what, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: h.Street, Text: text}
+}
+
+func (h Heading) organisersNotice(what, subject, text string) procedure.Posted {
+	n := h.streetNotice(what, subject, text)
+	n.Signed = h.Community + "居民选举委员会"
+	return n
 }
 
 // Decide returns the decision about polling stations that an answer to who.Stage makes, with its notice; it stores nothing.

@@ -98,17 +98,21 @@ func (k *checker) setLeavers(withdrew []string) {
 // reserves returns the vetted nominees for an office who are not candidates and have not left, sorted by most pre-selection votes.
 func (k *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
-		return p.Office != o || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(k.form.Withdrawn) || p.isAmong(h.withdrawn)
+		return p.Office != o || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(slices.Concat(k.form.Withdrawn, k.form.Disqualified, h.withdrawn))
 	})
 	slices.SortStableFunc(next, k.form.compareRanks)
 	return next
 }
 
 // promoteReserves adds reserves, by their pre-selection votes, to each office with too few candidates (四川 art. 23), if anybody has
-// withdrawn. It stops at a tie or at a reserve who was in no pre-selection: there the election committee has to choose.
+// left. It stops at a tie or at a reserve who was in no pre-selection: there the election committee has to choose.
 func (k *checker) promoteReserves(h *history) {
-	if len(k.form.Withdrawn) == 0 {
+	if len(k.form.Withdrawn)+len(k.form.Disqualified) == 0 {
 		return
+	}
+	field, declining := "withdrawn", "也写进“退出的候选人”"
+	if k.stage == Disqualify.Name {
+		field, declining = "checks", "由选举委员会办理「"+StandDown.Title+"」"
 	}
 	for _, c := range k.form.contests() {
 		next := k.reserves(h, c.Office)
@@ -118,7 +122,7 @@ func (k *checker) promoteReserves(h *history) {
 				break
 			}
 			k.setPeople(append(slices.Clone(k.form.entered), next[0]))
-			k.Warn("election.successor", "withdrawn", "按预选得票，由%s递补为%s候选人。本人不愿递补的，也写进“退出的候选人”", votes, c.Office.Label())
+			k.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s", votes, c.Office.Label(), declining)
 		}
 	}
 }
@@ -169,6 +173,9 @@ func (k *checker) checkLateLeavers(h *history) {
 	seat := "由得票过线的下一位当选，没有的另行选举"
 	if k.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
+	}
+	if slices.ContainsFunc(fresh, h.last.isOnlyWomanInHigherOffice) {
+		k.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", lawCommittee)
 	}
 	written := ""
 	if len(except(fresh, k.form.Died)) > 0 {

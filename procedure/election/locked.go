@@ -5,17 +5,31 @@ import (
 	"slices"
 )
 
-// listLockedFields returns those of "people", "reinstated" and "runners" in which the user has nothing to enter at a case's stage.
+// listLockedFields returns those of the lists of people in which the user has nothing to enter at a case's stage.
 func (i Shared) listLockedFields(ctx context.Context, number, stage string) (locked []string, err error) {
-	if !slices.Contains([]string{Nomination.Name, Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
+	if stage == CorrectRoll.Name {
+		imported, err := i.VotersOn(ctx, number)
+		if imported > 0 {
+			locked = CorrectRoll.Asks
+		}
+		return locked, err
+	}
+	if !slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil
 	}
 	h, err := Form{Partial: i.partial}.loadHistory(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}
-	if h.votesDecideList(stage) {
+	struck, err := h.recorded.findStruckPeople(ctx, i, number, h.standing)
+	if err != nil {
+		return nil, err
+	}
+	if h.votesDecideList(stage) && (stage != Final.Name || len(struck) == 0) {
 		locked = append(locked, "people")
+	}
+	if stage == Nomination.Name && len(h.standing)+len(h.withdrawn) == 0 {
+		locked = append(locked, "withdrawn", "deceased")
 	}
 	nominates := stage == Nomination.Name || stage == Renomination.Name
 	if open := canRestoreAt(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || canRestoreAt(stage)) {
@@ -27,7 +41,7 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	return locked, nil
 }
 
-// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it. At
+// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it. At Final,
 // StandDown and EarlyLeave they do not if any reserve was in no pre-selection, is tied with another, or would join after a valid ballot.
 func (h *history) votesDecideList(stage string) bool {
 	switch {
@@ -35,11 +49,15 @@ func (h *history) votesDecideList(stage string) bool {
 		return false
 	case stage == Preselection.Name:
 		return true
-	case stage != StandDown.Name && stage != EarlyLeave.Name:
+	case stage == Final.Name && h.recorded.needsPreselection(h.figures): // the pre-selection was answered without its outcome
+		return false
+	case stage != Final.Name && stage != StandDown.Name && stage != EarlyLeave.Name:
 		return false
 	}
 	f := Form{Selection: Selection{Ranking: h.recorded.Ranking}}
-	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return indexOfPerson(h.standing, p) >= 0 || p.isAmong(h.withdrawn) })
+	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
+		return indexOfPerson(h.standing, p) >= 0 || p.isAmong(h.withdrawn) || p.isAmong(h.recorded.Disqualified)
+	})
 	for i, p := range reserves {
 		_, ranked := f.rankOf(p)
 		if !ranked || h.decided || slices.ContainsFunc(reserves[:i], func(o Person) bool { return o.Office == p.Office && f.compareRanks(o, p) == 0 }) {

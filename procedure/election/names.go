@@ -65,21 +65,26 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeAudit:
 		return blocks.Text(s.LastOpinion(Audit))
 	case NoticeCorrected:
-		return blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections)))
+		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections))), s.rollCorrectionNote())
+	case NoticeRollChanged:
+		return f.rollCorrectionBody(s)
+	case NoticeOrganisers:
+		return f.changedOrganiserRows(s)
+	case NoticeDisqualified, NoticeDisqualifiedLate:
+		return f.disqualificationBody(n.What, s)
+	case electing.NoticeReopened, electing.NoticeSetAside:
+		return ReopeningBody(n.What, s.State)
 	case NoticeCommittee:
 		return blocks.Names(f.Organisers)
 	case NoticeDelegates:
 		return blocks.Names(f.Representatives)
 	case NoticeReplaced:
-		if next := f.organiserSuccessors(); len(next) > 0 {
-			return blocks.Join(blocks.NamesRow("不再担任", f.nominatedOrganisers()), blocks.NamesRow("递补", next))
-		}
-		return blocks.Names(f.nominatedOrganisers())
+		return f.replacedOrganiserRows()
 	case NoticeNominees:
 		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
 		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()))
 	case NoticeFinal:
-		return blocks.Join(f.candidateList(), blocks.Text(f.orderNote()+f.quotaNote()))
+		return blocks.Join(f.candidateList(), blocks.Text(f.orderNote()+f.quotaNote()), f.droppedNomineeRows(s))
 	case NoticePreselected:
 		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()), f.preselectionResult())
 	case NoticeDay:
@@ -229,24 +234,6 @@ func Places(hours string, stations []Station) blocks.Body {
 	return blocks.Table(electing.BlockPolling, rows...)
 }
 
-// replacementNote returns the sentence that the last result replaces an earlier one of the same ballot, or "".
-func replacementNote(s electing.State) string {
-	last := s.LastCount()
-	first := s.Counts[slices.IndexFunc(s.Counts, func(c electing.Count) bool { return c.Ballot == last.Ballot })]
-	if first.Index == last.Index {
-		return ""
-	}
-	note := fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", last.Ballot)
-	if slices.ContainsFunc(s.Answers, func(a procedure.TaskAnswer) bool { return a.Answer == Recount && a.Index > first.Index }) {
-		return "按申诉的处理要求，选票已经重新清点。" + note
-	}
-	isReopening := func(n procedure.PostedNotice) bool { return n.What == electing.NoticeReopened && n.Index > first.Index }
-	if slices.ContainsFunc(s.Notices, isReopening) {
-		return "选票已经重新清点。" + note
-	}
-	return note
-}
-
 // Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil before any count.
 func Result(s electing.State) blocks.Body {
 	r := lastTally(s)
@@ -279,8 +266,8 @@ func Result(s electing.State) blocks.Body {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
-	lines := slices.Concat(r.Incidents, []string{replacementNote(s)}, electing.Tally(*r).StationRemarks())
-	return blocks.Join(body, blocks.Text(lines...))
+	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
+	return blocks.Join(body, blocks.Text(lines...), resultChanges(s))
 }
 
 // outcomeBody returns a row for each office that the result's text reports, and the rest of that text as a paragraph.

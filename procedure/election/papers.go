@@ -25,8 +25,27 @@ func (f Facts) Notice(what, result string) procedure.Posted {
 	return posted
 }
 
+// AmendmentNotice returns the notice of CorrectRoll, ChangeOrganisers or Disqualify, and false for any other stage.
+func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
+	switch stage {
+	case CorrectRoll.Name:
+		n := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告", fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
+		n.Local = true
+		return n, true
+	case ChangeOrganisers.Name:
+		return f.Heading().organisersNotice(NoticeOrganisers, "选举委员会成员变动公告", "居民选举委员会的成员变动如下，现有成员的第一位是主任："), true
+	case Disqualify.Name:
+		return f.disqualificationNotice(), true
+	}
+	return procedure.Posted{}, false
+}
+
 // redraftNotice returns the published notice n as it reads with these facts. If they do not call for it, its text withdraws it.
 func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
+	if n.What == NoticeRollChanged {
+		drafted, _ := f.AmendmentNotice(CorrectRoll.Name)
+		return drafted
+	}
 	set := f.noticeTemplates()
 	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == n.What })
 	if i < 0 { // a decision, which quotes no fact

@@ -35,7 +35,8 @@ func (f Form) Parties() []procedure.Party {
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Normalize saves f.People in f.entered, adds roll numbers to namesakes, adds the dead to f.Withdrawn, and drops f.Withdrawn from f.People.
+// Normalize saves f.People in f.entered, adds roll numbers to namesakes, adds the dead to f.Withdrawn, and drops the withdrawn and
+// the disqualified from f.People.
 func (f *Form) Normalize() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
@@ -47,7 +48,7 @@ func (f *Form) Normalize() {
 			f.People[i].Name, f.People[i].Typed = electing.WithRollNumber(p.Name, no), p.Name
 		}
 	}
-	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.isAmong(f.Withdrawn) })
+	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.isAmong(f.Withdrawn) || p.isAmong(f.Disqualified) })
 }
 
 // typedName returns the name as it was entered, without the number that tells namesakes apart.
@@ -97,7 +98,7 @@ func rowField(list string, i int) string { return list + "." + strconv.Itoa(i) }
 // personField returns the field name for a finding about nominee i. It names the whole list if Normalize may have removed
 // people, because the indexes then differ from those of the submitted form.
 func (f Form) personField(i int) string {
-	if len(f.Withdrawn) > 0 {
+	if len(f.Withdrawn)+len(f.Disqualified) > 0 {
 		return "people"
 	}
 	return rowField("people", i)

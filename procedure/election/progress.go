@@ -20,6 +20,8 @@ type progress struct {
 	draft Draft
 	// shifted is true if the nominations were announced a second time, because the roll was published after their first day.
 	shifted bool
+	// republished is the day on which the roll was last published again; zero: it never was.
+	republished calendar.Date
 }
 
 // newProgress returns a progress with no step taken. partial means a by-election, and enrolled that it has a roll of its own.
@@ -58,10 +60,7 @@ func (p *progress) recordStage(step takenStep) error {
 	case MoveDay.Name, NewDay.Name:
 		delete(chosen, Place.Name) // their notices name the day
 		delete(chosen, Proxies.Name)
-		if holds := p.draft.RollFor.AddDays(int(p.pack.Values()["postponement"])); !p.draft.RollFor.IsZero() && day.After(holds) {
-			p.draft.Renewed = true
-			delete(chosen, RollAgain)
-		}
+		p.judgeRoll(day)
 	default:
 		if slices.ContainsFunc(p.draft.stepRules(false), func(r stepRule) bool { return r.key == stage && r.isChoosable() }) {
 			chosen[stage] = on
@@ -70,13 +69,27 @@ func (p *progress) recordStage(step takenStep) error {
 	return nil
 }
 
+// judgeRoll records whether the published roll holds for an election on day, or must be published again. Only that day counts, so
+// a day that was too late and has been moved back leaves no trace.
+func (p *progress) judgeRoll(day calendar.Date) {
+	if p.draft.RollFor.IsZero() {
+		return
+	}
+	isOutdated := day.After(p.draft.RollFor.AddDays(int(p.pack.Values()["postponement"])))
+	p.draft.Renewed = isOutdated || !p.republished.IsZero()
+	delete(p.draft.Chosen, RollAgain)
+	if !isOutdated && p.draft.Renewed {
+		p.draft.Chosen[RollAgain] = p.republished
+	}
+}
+
 // recordRollPublication records that the roll was published. The first publication also stores
 // the nomination period's days; if the announced period began earlier, it is planned again and p.shifted is set.
 func (p *progress) recordRollPublication(step takenStep) error {
 	chosen, on := p.draft.Chosen, step.on
 	p.draft.RollFor, p.draft.RollTypedOn = step.electionDay, step.typedOn
 	if _, again := chosen[rollStep]; again {
-		chosen[RollAgain], p.draft.Renewed = on, true
+		chosen[RollAgain], p.draft.Renewed, p.republished = on, true, on
 		return nil
 	}
 	chosen[rollStep] = on

@@ -146,7 +146,7 @@ func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 
 // eligiblePeople copies people, omitting leavers and barred people of the void election, sitting members, and offices with no seat in f.
 func (f Form) eligiblePeople(void Held, people []Person) []Person {
-	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred)
+	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred, void.Asked.Disqualified)
 	for _, m := range f.Sitting {
 		gone = append(gone, m.Name)
 	}

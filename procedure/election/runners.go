@@ -79,11 +79,16 @@ func (h *history) isShortAfter(f Form) bool {
 	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
 }
 
-// addSelectionFacts returns facts with Lacking or Short set if the answer leaves too few candidates, and Voided if it bars a write-in.
+// addSelectionFacts returns facts with what an answer does to the candidates: Lacking, Short, Voided, Revises and ReplacesMore.
 func (h *history) addSelectionFacts(f Form, stage string, facts Facts) Facts {
+	if stage == Renomination.Name || stage == Revetting.Name {
+		facts.ReplacesMore = len(except(f.nominatedOrganisers(), f.withPeople(h.vetted).nominatedOrganisers())) > 0
+	}
 	switch stage {
 	case Vetting.Name, Revetting.Name:
 		facts.Lacking = facts.Short
+	case Disqualify.Name:
+		facts.Revises = h.isRevisedBy(f)
 	case Arrange.Name:
 		facts.Lacking = h.isShortAfter(f)
 	case StandDown.Name, EarlyLeave.Name:

@@ -26,6 +26,8 @@ type Selection struct {
 	// PreVoters is how many could take part in the latest pre-selection.
 	PreVoters int64    `json:"pre_voters,omitempty"`
 	Retired   []string `json:"retired,omitempty"` // the people who withdrew or died on a polling day or later
+	// Disqualified are those whom the street has found unfit after their vetting: People has none of them once the form is parsed.
+	Disqualified []string `json:"disqualified,omitempty"`
 	// Namesakes are the nominees and the staff who share their name with another voter, each with the number on the roll.
 	Namesakes []string `json:"namesakes,omitempty"`
 
@@ -35,7 +37,7 @@ type Selection struct {
 
 // ComputedFields returns the fields that only the intake writes.
 func ComputedFields() []string {
-	return []string{"grounds", "unfit", "cleared", "ranking", "pre_voters", "retired", "namesakes"}
+	return []string{"grounds", "unfit", "cleared", "ranking", "pre_voters", "retired", "namesakes", "disqualified"}
 }
 
 // derive sets the value that a field will have in the stored form; nil removes the field.

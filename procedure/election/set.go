@@ -100,6 +100,14 @@ const (
 	NoticeLeaders     = "leaders"
 )
 
+// The codes of the notices that AmendmentNotice words. They have no number.
+const (
+	NoticeRollChanged      = "roll_changed"
+	NoticeOrganisers       = "organisers_changed"
+	NoticeDisqualified     = "disqualified"
+	NoticeDisqualifiedLate = "disqualified_late" // while a ballot is open, or if a result may change
+)
+
 // Registered is the pseudo-stage that triggers the notice of nomination: the first publication of the roll.
 const Registered = "registered"
 
@@ -158,6 +166,8 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 		stage = NewDay.Name
 	case stage == MoveNext.Name:
 		stage = Arrange.Name
+	case stage == Revetting.Name && answer == procedure.Agree && f.ReplacesMore:
+		all = append(all, Hung{NoticeReplaced, true})
 	case stage == Final.Name:
 		for _, what := range f.Republished {
 			all = append(all, Hung{what, true})
@@ -176,6 +186,9 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
 	if IsIncident(stage) {
 		return f.Decided.Notices(answer)
+	}
+	if n, has := f.AmendmentNotice(stage); has && answer == procedure.Submit {
+		return []procedure.Posted{n}
 	}
 	hung := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {

@@ -32,7 +32,9 @@ func (i Shared) Intake() procedure.Intake {
 	return procedure.Intake{
 		// Candidates leave and are added, and days move. The staff and the stations are published again where that concerns them.
 		StepRules: procedure.StepRules{
-			Fields: []string{"people", "withdrawn", "deceased", "reinstated", "day", "next", "hours", "runners"}, Codes: []string{"election.station"},
+			Fields: []string{"people", "withdrawn", "deceased", "reinstated", "day", "next", "hours", "runners", "barred", "disqualified", "voters",
+				"organisers", "reserves"},
+			Codes: []string{"election.station"},
 		},
 		Parties: i.listParties, RefusedAnswers: i.listRefusedReviewAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,

@@ -22,8 +22,9 @@ type State struct {
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll      Form
-	heard     bool // the objections to that roll are answered
-	corrected bool // the objections were answered with a correction and its reason
+	rollSizes []int64 // the number of voters at each publication
+	heard     bool    // the objections to that roll are answered
+	corrected bool    // the objections were answered with a correction and its reason
 	// finalAfterObjections is true if the final list was answered later than the objections.
 	finalAfterObjections bool
 
@@ -34,6 +35,7 @@ type State struct {
 	vetted       []Person              // everybody whom the street has found eligible
 	standing     []Person              // the list in force; a further nomination counts once it is vetted
 	nominating   string                // the stage that last asked for a further nomination
+	sentBack     bool                  // the street has sent the last list back to have people replaced
 	met          bool                  // the candidates' meeting is recorded
 
 	// Who has left: see state_leavers.go.
@@ -45,6 +47,8 @@ type State struct {
 	// seat as write-ins either.
 	offList, struck []string
 	changes         candidateChanges
+	removals        []removal // everybody who is off the list now, with the grounds
+	revocable       []string  // who was disqualified since the latest ballot was opened, or while it was open
 
 	// The ballots.
 	last     *tally // the latest count; nil: nobody has voted
@@ -110,6 +114,9 @@ func (s *State) setRepeatFromFiling(filing procedure.Filing) error {
 	var facts Facts
 	err := json.Unmarshal(filing.Facts, &facts)
 	s.repeat = facts.Repeat
+	if s.repeat != nil && facts.Voters > 0 {
+		s.rollSizes = []int64{facts.Voters}
+	}
 	return err
 }
 
@@ -144,9 +151,17 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 // applyForm stores an answer's form in s.recorded, and updates the leavers, the published roll and the lists of people from it.
 func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.applyLeavers(a.Stage, form)
+	s.noteRemovals(a, form)
 	switch a.Stage {
 	case Roll.Name, SchemeStage:
 		s.roll, s.corrected, s.heard = form, false, false
+		if a.Stage == Roll.Name || !HasOwnRoll(s.Pinned.Figures) {
+			s.rollSizes = append(slices.Clone(s.rollSizes), form.Voters)
+		}
+	case CorrectRoll.Name:
+		s.roll.Voters = form.Voters
+	case Disqualify.Name:
+		s.standing, s.revocable = form.People, except(form.Disqualified, except(s.recorded.Disqualified, s.revocable))
 	case Nomination.Name:
 		s.standing = form.People
 		s.noteNominees(form.People, a.At)
@@ -159,10 +174,13 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.recorded = form
 }
 
-// applyEntry marks a ballot as open when the case enters the Count stage. If that ballot is a further one, it clears s.reinstatable.
+// applyEntry marks a ballot as open when the case enters the Count stage. Removals from before a new ballot can no longer be taken back.
 func (s *State) applyEntry(stage string) {
 	if stage != Count.Name {
 		return
+	}
+	if s.called || len(s.Counts) == 0 && !s.counting {
+		s.revocable = nil
 	}
 	s.counting = true
 	if s.called {
@@ -177,8 +195,11 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	}
 	s.met = s.met || left.Stage == Meeting.Name
 	s.called = s.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
+	if left.Stage == Vetting.Name || left.Stage == Revetting.Name {
+		s.sentBack = left.Answer == Replace
+	}
 	switch {
-	case left.Answer == Nominate, left.Stage == StandDown.Name, left.Stage == EarlyLeave.Name, left.Stage == Arrange.Name:
+	case left.Answer == Nominate, slices.Contains([]string{StandDown.Name, EarlyLeave.Name, Arrange.Name, Disqualify.Name}, left.Stage):
 		s.nominating = left.Stage
 		return
 	case left.Answer == Replace:

@@ -17,6 +17,9 @@ type leaver struct {
 
 // applyLeavers updates the lists of people who have left, from the form of an answer. s.recorded must still be the previous form.
 func (s *State) applyLeavers(stage string, form Form) {
+	if stage == Nomination.Name { // nothing is published yet, so the form's lists replace the earlier ones
+		s.withdrawn, s.offList = nil, form.Withdrawn
+	}
 	offList, struck := s.offList, s.struck
 	s.updateOffBallotLeavers(stage, form)
 	s.updateLateLeavers(stage, form)

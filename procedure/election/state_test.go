@@ -140,18 +140,18 @@ func TestFoldLetsARecountReplaceItsBallot(t *testing.T) {
 	c.count(1, rules.ElectionValid, electing.VoidMayChange)
 	require.True(t, c.fold().decided)
 	require.Len(t, c.fold().describeDecisiveBoxes(), 1)
-	require.Empty(t, replacementNote(c.fold().State))
+	require.Empty(t, resultChanges(c.fold().State).String())
 
 	c.pass(Review, Recount)
 	c.count(1, rules.ElectionTooFew, electing.VoidHarmless)
 	require.False(t, c.fold().decided)
 	require.Empty(t, c.fold().describeDecisiveBoxes())
-	require.Contains(t, replacementNote(c.fold().State), "已经重新清点")
+	require.Contains(t, resultChanges(c.fold().State).String(), "已经重新清点")
 
 	c.count(2, rules.ElectionValid, "")
 	c.count(3, rules.ElectionTooFew, "")
 	require.True(t, c.fold().decided, "a later ballot does not undo a valid one")
-	require.Empty(t, replacementNote(c.fold().State))
+	require.Empty(t, resultChanges(c.fold().State).String())
 }
 
 func TestFoldRefusesAFormThatItCannotRead(t *testing.T) {

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -53,7 +54,10 @@ func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
 		e.W.loseEngine()
 		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 
-		requireWords(t, e.lastNotice("选举结果"), "主乙 600", "已经重新清点。本公告代替")
+		requireWords(t, e.lastNotice("选举结果"), "计票单已经更正，理由：两人都抄错了一行。本公告代替", "主乙的主任得票：原为 200 票，现为 600 票",
+			"主甲：原来公布当选，现在不再当选：按更正以后的计票单没有当选", "主乙：原来没有当选，现在当选主任")
+		require.Contains(t, e.lastNotice("计票单更正公告"), "理由：两人都抄错了一行。")
+		require.NotContains(t, strings.Join(e.notices(""), ""), "清点")
 		e.do(e.street, "review", "agree", nil)
 		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
 		e.refused(e.proposeRecount(e.organiser, 1), "correction.final", "选举结果申诉")
@@ -96,7 +100,7 @@ func TestAUsedLaterBallotIsSetAsideInPublicIfTheOutcomeChanges(t *testing.T) {
 		e.recounts(e.organiser, 1)
 		e.vote(850, winnersBut("委甲", 300))
 
-		require.Contains(t, e.lastNotice("投票作废公告"), "第 2 次投票作废")
+		requireWords(t, e.lastNotice("投票作废公告"), "第 2 次投票作废", "现在不再当选：委甲、委丙")
 		e.W.loseEngine()
 		e.submit("arrange", Object{"next": "2026-11-26"})
 		e.to("2026-11-26")
@@ -118,6 +122,8 @@ func TestAnOrderedRecountReopensItsBallot(t *testing.T) {
 		e.to("2026-11-24")
 		require.Len(t, e.board().Ballots, 1, "the second ballot does not open")
 		e.vote(850, scriptedWinners)
+		require.Len(t, e.notices("重新清点公告"), 1)
+		requireWords(t, e.lastNotice("选举结果"), "选票已经重新清点", "委乙的委员得票：原为 400 票")
 		e.do(e.street, "review", "agree", nil)
 		require.True(t, e.sits("委乙"))
 	})

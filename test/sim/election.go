@@ -41,6 +41,9 @@ type electionForm struct {
 	Withdrawn, Barred        []string
 	Deceased, Retired, Unfit []string
 	Stations                 []struct{ Name string }
+	Disqualified, Organisers []string
+	StruckVoters             []struct{ Name string } `json:"struck_voters"`
+	AddedVoters              []string                `json:"added_voters"`
 }
 
 // electionRun is one election or by-election.
@@ -64,6 +67,9 @@ type electionRun struct {
 	late       bool                // a step was refused because its day has passed
 	badDays    int                 // new election days that were refused in a row
 
+	struck       []struckVoter // off the imported roll, since its publication
+	understaffed bool          // the final list was refused, because the election committee has too few members
+
 	noticesBefore int // the last answer to a task that stays open after its publication
 }
 
@@ -82,7 +88,8 @@ func driveElection(c *Case) Driver {
 	e.scenario.draw(c.W, 30, "review/object", "move_day")
 	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
 	e.scenario.draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave", "late_leave, abandoned")
-	e.scenario.drawThorough(c, "crowded", "withdrawal", "reinstatement", "unfit", "review/object", "declines", "late_leave", "place again",
+	e.scenario.draw(c.W, 35, "disqualify", "correct_roll", "change_organisers", "restore voter", "dropped nominee")
+	e.scenario.drawThorough(c, "correct_roll", "crowded", "withdrawal", "reinstatement", "unfit", "review/object", "declines", "late_leave", "place again",
 		"proxies again", "reopened sheets")
 	if c.W.tape != nil {
 		delete(e.scenario, "bar/abandon") // the property needs the fields of a further ballot
@@ -112,6 +119,7 @@ func (e *electionRun) street() *Actor {
 func (e *electionRun) step() {
 	e.poll.stepBoxes()
 	e.openLeave()
+	e.openRemoval()
 	if e.W.model.Corrects && e.At("review") && e.scenario.take("reopened sheets") {
 		e.poll.reopenSheets()
 	}
@@ -135,6 +143,7 @@ func (e *electionRun) answer(t *Turn) {
 		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
 		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
 		"write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
+		"disqualify": e.disqualify, "correct_roll": e.correctPaperRoll, "change_organisers": e.changeOrganisers,
 	}[t.Task.Stage]
 	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
 		t.Skip = true
@@ -144,6 +153,7 @@ func (e *electionRun) answer(t *Turn) {
 	if fill != nil {
 		fill(t)
 	}
+	e.dropNominee(t)
 	if w.isThorough() {
 		e.fillOptional(t)
 	}
@@ -161,6 +171,9 @@ func (e *electionRun) answer(t *Turn) {
 	t.Done = func(r *Response) {
 		if done != nil {
 			done(r)
+		}
+		if t.Task.Stage == "final" && !r.OK() && r.Says("election.organiser") {
+			e.understaffed, t.Doubtful = true, true
 		}
 		moves := slices.Contains([]string{"scheme", "new_day", "move_day"}, t.Task.Stage)
 		if !moves && (r.Says("election.passed") || r.Says("election.late") || r.Says("election.order")) {
@@ -254,6 +267,7 @@ func (e *electionRun) newDay(t *Turn) {
 }
 
 func (e *electionRun) review(t *Turn) {
+	e.checkReviewShowsRemovals(t)
 	if len(e.audit.elected()) > 0 && e.W.Upset(30) {
 		t.Answer = procedure.Object
 	}

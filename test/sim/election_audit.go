@@ -34,6 +34,11 @@ type electionAudit struct {
 	seated  []committeeSeat   // by the last count that was settled
 	pending func(*pollResult) // checks the last valid ballot once its ties are settled
 	ruled   bool              // an election was voided since the last settled count
+
+	sentBack  bool     // the street has returned the last list
+	polling   bool     // a ballot is open
+	unseated  []string // whom the last count has cost an announced seat
+	womanLeft bool     // an elected woman has withdrawn or died
 }
 
 func newElectionAudit(e *electionRun) electionAudit {
@@ -85,6 +90,10 @@ func (a *electionAudit) check() {
 		switch e.Type {
 		case procedure.TaskAnswered:
 			a.answered(e)
+		case procedure.StageEntered:
+			var entered procedure.Entered
+			c.Decode(e.Data, &entered)
+			a.polling = a.polling || entered.Stage == "count"
 		case procedure.StageLeft:
 			var left procedure.Left
 			c.Decode(e.Data, &left)
@@ -122,6 +131,7 @@ func (a *electionAudit) answered(e procedure.Event) {
 	a.form = electionForm{}
 	a.run.Decode(e.Fields, &a.form)
 	a.gone = slices.DeleteFunc(a.form.left(), func(name string) bool { return hasPerson(before.left(), name) })
+	a.checkRemovals(answer.Stage, before)
 	switch answer.Stage {
 	case "late_leave":
 		a.late, a.ruled = append(a.late, a.gone...), true
@@ -152,6 +162,9 @@ func (a *electionAudit) electorate() int {
 }
 
 func (a *electionAudit) left(left procedure.Left) {
+	if left.Stage == "vetting" || left.Stage == "revetting" {
+		a.sentBack = left.Answer == "replace"
+	}
 	switch {
 	case left.Answer != procedure.Agree:
 	case left.Stage == "vetting", left.Stage == "revetting":
@@ -166,7 +179,7 @@ func (a *electionAudit) filed() {
 	if len(a.seated) < minCommittee {
 		a.failf("committee.size", "a committee of %d is put on file", len(a.seated))
 	}
-	if !a.partial && !slices.ContainsFunc(a.seated, func(s committeeSeat) bool { return a.woman(s.Name) }) {
+	if !a.partial && !a.womanLeft && !slices.ContainsFunc(a.seated, func(s committeeSeat) bool { return a.woman(s.Name) }) {
 		a.failf("committee.woman", "a committee without a woman is put on file: %v", a.seated)
 	}
 	m := a.run.community
@@ -199,6 +212,8 @@ func (a *electionAudit) posted(e procedure.Event) {
 		if a.ballots > 0 { // only the open seats are listed
 			names = a.gone
 		}
+	case "disqualified", "disqualified_late":
+		names, a.listed = a.gone, a.listed+text
 	case "retired":
 		names = a.gone
 	case "renominated":
@@ -209,6 +224,10 @@ func (a *electionAudit) posted(e procedure.Event) {
 	case "barred":
 		names = a.form.Barred[len(a.form.Barred)-1:]
 	case "result":
+		if missing := findUnnamed(text, a.unseated, "：原来公布当选"); len(missing) > 0 {
+			a.failf("seat.unnamed", "%v have lost announced seats, and the notice does not say so: %s", missing, text)
+		}
+		a.unseated = nil
 		for _, o := range a.last.Offices {
 			names = append(names, o.Elected...)
 		}
@@ -225,6 +244,7 @@ func (a *electionAudit) counted(e procedure.Event) {
 	poll := a.run.poll
 	b, result := poll.counted(e)
 	tally := poll.tally(b)
+	a.polling = false
 	if b.N > a.ballots {
 		a.ballots = b.N
 		a.periods.ballot(b, e)
@@ -356,8 +376,12 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 		}
 	}
 	// When the only woman's election is void, the last member's seat becomes a woman's.
-	womanVoided := a.ruled && slices.ContainsFunc(slices.Concat(a.voided, a.form.Retired), a.woman)
+	womanVoided := a.ruled && slices.ContainsFunc(a.voided, a.woman)
 	for _, s := range a.seated {
+		if seatOf(seated, s.Name) == nil && !s.Sitting {
+			a.unseated = append(a.unseated, s.Name)
+			a.womanLeft = a.womanLeft || a.woman(s.Name) && !hasPerson(a.voided, s.Name)
+		}
 		displaced := slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) })
 		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {
 			a.failf("seat.lost", "%s had a seat as %s, and has lost it without a ruling", s.Name, s.Office)

@@ -231,7 +231,9 @@ func (e *electionRun) offerRenomination(t *Turn, percent int) {
 // renominate adds people where too few stand, in the place of those to whom the street has objected.
 func (e *electionRun) renominate(t *Turn) {
 	w, f := e.W, e.form()
-	f.People = slices.DeleteFunc(f.People, func(p electionNominee) bool { return slices.Contains(e.added, p.Name) })
+	f.People = slices.DeleteFunc(f.People, func(p electionNominee) bool {
+		return slices.Contains(e.added, p.Name) && !hasPerson(nomineeNames(e.audit.vetted), p.Name)
+	})
 	var added []electionNominee
 	for _, office := range committeeOffices {
 		seats, missing := f.seats()[office], 0

@@ -216,7 +216,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 		e.do(e.street, "review", "recount", nil)
 		e.paperWaits("filing", "监票人确认")
 		e.paper("count_sheet", "", "一站")
-		e.paper("report", "", "正在重新清点")
+		e.paper("report", "", "正在重新录入")
 		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 		require.Contains(t, e.seated(), "主乙")
 		require.Contains(t, e.lastNotice("选举结果"), "已经重新清点。本公告代替")

@@ -113,7 +113,9 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 			}
 		}
 		e.do(e.organiser, "final", "nominate", nil)
-		e.submit("renomination", with(4, "name", "外人"))
+		replaced := with(4, "name", "外人")
+		replaced["withdrawn"] = []string{"委甲"}
+		e.submit("renomination", replaced)
 		e.do(e.street, "revetting", "replace", nil)
 		e.submit("renomination", with(4, "name", "委己"))
 		e.do(e.street, "revetting", "agree", nil)

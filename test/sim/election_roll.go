@@ -63,15 +63,20 @@ func (e *electionRun) readRoll() {
 
 // correctRoll enrols a newcomer, or strikes off somebody who has moved away.
 func (e *electionRun) correctRoll() {
-	w, body := e.W, Object{"why": "经核实更正"}
+	const why = "经核实更正"
+	w, body, struck := e.W, Object{"why": why}, ""
 	if w.Chance(60) {
 		p := e.community.add(w, w.PersonName())
 		body["add"] = []Object{{"name": p.name, "id": p.id, "group": "1组", "home": p.home, "kind": "local"}}
 	} else {
-		body["strike"] = []string{e.numbers[e.others(e.roll, 1)[0]]}
+		p := e.others(e.roll, 1)[0]
+		body["strike"], struck = []string{e.numbers[p]}, p.name
 	}
 	e.street().Post(e.rollPath()+"/corrections", body).Must()
 	e.readRoll()
+	if struck != "" && e.At("decision") {
+		e.checkStruck(struck, why)
+	}
 	e.community.rolls[e.form().Mode] = len(e.roll)
 }
 

@@ -57,7 +57,7 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 		e.refused(e.try(e.organiser, "final", "submit", nil), "election.struck", "委丁已经从选民名单上除名")
 		e.refused(e.try(e.organiser, "final", "submit", Object{"people": people[1:], "voters": 3}), "election.voters", "选民名单上有 8 人")
 		e.submit("final", Object{"people": people[1:]})
-		require.NotContains(t, e.lastNotice("正式候选人公告"), "委丁")
+		require.Contains(t, e.lastNotice("正式候选人公告"), "已经从选民名单上除名：委丁")
 		require.Len(t, e.notices("更正公告"), 1)
 	})
 }

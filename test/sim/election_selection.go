@@ -130,12 +130,12 @@ func (e *electionRun) furtherNominationFollows(stage string) {
 	}
 }
 
-// left are those who have withdrawn or died.
-func (f electionForm) left() []string { return slices.Concat(f.Withdrawn, f.Deceased) }
+// left are those who have withdrawn, died or been disqualified.
+func (f electionForm) left() []string { return slices.Concat(f.Withdrawn, f.Deceased, f.Disqualified) }
 
 // seatless reports whether somebody can take no seat, whatever his votes.
 func (f electionForm) seatless(name string) bool {
-	return hasPerson(f.Retired, name) || hasPerson(f.Deceased, name)
+	return hasPerson(slices.Concat(f.Retired, f.Deceased, f.Disqualified), name)
 }
 
 // checkPublic holds what no notice may say: why somebody failed a vetting, or that a dead person has withdrawn.

@@ -113,7 +113,7 @@ func splitCells(row string) string { return strings.NewReplacer("｜", "\n", "�
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
 	// recordLine matches the lines of a document that number the record or the versions of the form, or say that nobody has answered.
-	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|重新清点以后改过的得票|^尚无意见｜`)
+	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|公布以后改过的得票|^尚无意见｜`)
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.

@@ -24,7 +24,7 @@ func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
 // listRecountedVotes returns the votes in which a count differs from the first that was announced of its ballot.
 func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 	table := procedure.BriefTable{
-		Title:   fmt.Sprintf("第 %d 次投票重新清点以后改过的得票", now.Ballot),
+		Title:   fmt.Sprintf("第 %d 次投票公布以后改过的得票", now.Ballot),
 		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "原来", Numeric: true}, {Title: "现在", Numeric: true}},
 	}
 	first := s.Counts[slices.IndexFunc(s.Counts, func(c Count) bool { return c.Ballot == now.Ballot && c.Tally != nil })]
@@ -177,7 +177,7 @@ func describeSeatDoubts(t Tally) (said []string) {
 		add(o.WriteIns, "不是候选人，是另选他人当选的。")
 		add(o.Related, "得票够了，因为有近亲属当选而不能任职。")
 		add(o.Voided, "得票够了，但当选无效。")
-		add(o.Retired, "得票够了，但已经退出或者去世。")
+		add(o.Retired, "得票够了，但已经退出、去世或者取消资格。")
 	}
 	return said
 }

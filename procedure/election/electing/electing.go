@@ -84,3 +84,9 @@ const (
 
 // ReviewStage is the name of the stage in which the street files the result of an election (备案).
 const ReviewStage = "review"
+
+// CorrectRollStage is the name of the amendment that publishes a change of the voters' roll.
+const CorrectRollStage = "correct_roll"
+
+// OwnCorrectionAdvice is the remedy for a slip in a result that is on file.
+const OwnCorrectionAdvice = "请街道发起「选举结果申诉」，类别选“自己发现登记有误”，在那里更正当选人、名单人数或者其他内容"

@@ -1,6 +1,7 @@
 package electing
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -64,6 +65,9 @@ type Ruling struct {
 	Until    calendar.Date `json:"-"` // the approved end of the term
 
 	Reseated    []Reseat       `json:"-"` // the seats that a recount after the filing has given to their true winners
+	Voters      int64          `json:"-"` // the corrected size of the roll; 0: it is as announced
+	Erratum     string         `json:"-"` // any other correction of the filed result
+	Own         bool           `json:"-"` // the authority corrects the result although nobody has complained
 	Ballot      int            `json:"-"` // that a complaint is about; 0: it names none
 	Kind        procedure.Kind `json:"-"`
 	Communities []string       `json:"-"`
@@ -84,6 +88,8 @@ type Reseat struct {
 func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 	var form struct {
 		Community, Election  string
+		Round, Erratum       string
+		Voters               int64
 		Communities, Winners []string
 		Scope                Scope
 		From                 Step
@@ -94,7 +100,7 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 	if err := json.Unmarshal(f.Form, &form); err != nil {
 		return Ruling{}, fmt.Errorf("the form of %s: %w", f.Number, err)
 	}
-	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities, Ballot: form.Ballot}
+	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities, Ballot: form.Ballot, Own: form.Round == "own"}
 	if form.Community != "" {
 		r.Communities = []string{form.Community}
 	}
@@ -107,7 +113,7 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
 			case NoticeReseated:
-				r.At, r.Reseated = m.At, form.Reseated
+				r.At, r.Reseated, r.Voters, r.Erratum = m.At, form.Reseated, form.Voters, strings.TrimSpace(form.Erratum)
 			case NoticeDecided:
 				r.At = m.At
 			}
@@ -133,9 +139,8 @@ func (r Ruling) sentence() string {
 		return "这次选举已于" + on + "认定无效，不产生当选人，须重新选举。"
 	case r.Scope != "":
 		return strings.Join(r.Unseated, "、") + "的当选已于" + on + "认定无效，缺额重新选举；其他人的当选有效。"
-	case len(r.Reseated) > 0:
-		seats := procedure.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
-		return "经重新清点，当选人已于" + on + "更正：" + strings.Join(seats, "；") + "。"
+	case r.ChangesResult():
+		return "选举结果已于" + on + "更正：" + r.describeCorrections()
 	case !r.Until.IsZero():
 		return "换届经批准延期，现任居民委员会的任期延长到" + r.Until.Long() + "。"
 	case !r.At.IsZero():
@@ -144,12 +149,31 @@ func (r Ruling) sentence() string {
 		return ""
 	case !r.Recount.IsZero():
 		return "申诉的处理机关要求重新清点选票；清点以后，还须由它在申诉的办件里登记结果，申诉才办结。"
+	case r.Own:
+		return "正在核实已经备案的结果；更正以前结果仍然有效。"
 	case r.Kind == Complaint:
 		return "有人对选举结果提出申诉，还没有处理决定；处理期间结果仍然有效。"
 	case r.Kind == Annulment:
 		return "正在认定这次选举是否有效；认定以前结果仍然有效。"
 	}
 	return "已请示延期换届，还没有批复；批复以前按原定日期进行。"
+}
+
+// ChangesResult reports whether the ruling has voided or corrected an announced result.
+func (r Ruling) ChangesResult() bool {
+	return r.Scope != "" || len(r.Reseated) > 0 || r.Voters > 0 || r.Erratum != ""
+}
+
+// describeCorrections says in Chinese what the ruling has corrected in a filed result.
+func (r Ruling) describeCorrections() string {
+	said := procedure.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
+	if r.Voters > 0 {
+		said = append(said, fmt.Sprintf("名单人数是 %d 人", r.Voters))
+	}
+	if r.Erratum != "" {
+		said = append(said, r.Erratum)
+	}
+	return procedure.FullStop(strings.Join(said, "；"))
 }
 
 // Rulings are rulings, the oldest first.
@@ -186,6 +210,14 @@ func (rs Rulings) TrueWinner(announced string) string {
 		if i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return identity.SameName(s.Announced, announced) }); i >= 0 {
 			announced = r.Reseated[i].Winner
 		}
+	}
+	return announced
+}
+
+// TrueVoters returns the size of the roll as the rulings have last corrected it, or else announced.
+func (rs Rulings) TrueVoters(announced int64) int64 {
+	for _, r := range rs {
+		announced = cmp.Or(r.Voters, announced)
 	}
 	return announced
 }

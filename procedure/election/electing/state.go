@@ -18,13 +18,24 @@ type State struct {
 	Counts []Count
 	// Reopened is the ballot that is being counted again after its result was announced; 0: none.
 	Reopened int
+	// Reopening says why; zero while Reopened is.
+	Reopening Reopening
+
+	proposed string // the reason of the latest proposed correction
+}
+
+// Reopening is why the sheets of an announced ballot are entered again.
+type Reopening struct {
+	Ordered bool   // a complaint has ordered a recount
+	Reason  string // of the correction, if the sheets are only typed again
 }
 
 // Count is a BallotCounted event.
 type Count struct {
 	procedure.Moment
 	procedure.Counted
-	Tally *Tally // nil: the event has only the numbers
+	Tally     *Tally    // nil: the event has only the numbers
+	Reopening Reopening // that has led to this count; zero: none
 }
 
 // Fold computes the state from the events of a case.
@@ -39,7 +50,7 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 	case procedure.Started:
 		s.Title, s.Started = p.Title, m.At
 	case procedure.Counted:
-		c := Count{Moment: m, Counted: p}
+		c := Count{Moment: m, Counted: p, Reopening: s.Reopening}
 		if len(m.Fields) > 0 {
 			c.Tally = new(Tally)
 			if err := json.Unmarshal(m.Fields, c.Tally); err != nil {
@@ -47,14 +58,19 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 			}
 			c.Tally.fillLegacyVoidEffect()
 		}
-		s.Counts, s.Reopened = append(s.Counts, c), 0
+		s.Counts, s.Reopened, s.Reopening = append(s.Counts, c), 0, Reopening{}
 	case procedure.Left:
 		if p.Answer == Recount {
-			s.Reopened = s.LastCount().Ballot
+			s.Reopened, s.Reopening = s.LastCount().Ballot, Reopening{Ordered: true}
 		}
 	}
-	if made, _ := m.AsCorrected(); made.Ballot != 0 {
-		s.Reopened = made.Ballot
+	switch made, _ := m.AsCorrected(); {
+	case m.Type == procedure.CorrectionProposed:
+		s.proposed = m.Note
+	case made.Ballot != 0 && made.Proposal == 0: // only an order needs no confirmation
+		s.Reopened, s.Reopening = made.Ballot, Reopening{Ordered: true}
+	case made.Ballot != 0:
+		s.Reopened, s.Reopening = made.Ballot, Reopening{Reason: s.proposed}
 	}
 	return nil
 }

@@ -22,6 +22,8 @@ type Tally struct {
 	Runners []rules.Runners `json:"runners,omitempty"`
 	Women   []string        `json:"women,omitempty"`
 	Barred  []string        `json:"barred,omitempty"`
+	// Announced is set once the result has been computed again after its announcement.
+	Announced *Announcement `json:"announced,omitempty"`
 	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
 	Unlisted []string `json:"unlisted,omitempty"`
 	// Incidents say in Chinese whether the polls closed too early, which boxes were voided or polled again, and the effect of that.
@@ -30,6 +32,13 @@ type Tally struct {
 	Voided VoidEffect `json:"voided,omitempty"`
 	Signed []string   `json:"signed"` // who entered the sheets
 	At     time.Time  `json:"at"`
+}
+
+// Announcement is whom a ballot's first announced result has elected, and who could take no seat at that time.
+type Announcement struct {
+	Elected []rules.Seated `json:"elected"`
+	Barred  []string       `json:"barred,omitempty"`
+	Retired []string       `json:"retired,omitempty"` // only those who had enough votes
 }
 
 // StationRemarks returns the sentences of a notice or report about over-full boxes and implausible sheets.

@@ -249,6 +249,8 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		return election.Places(f.Hours, f.Stations)
 	case electing.NoticeResult:
 		return election.Result(s.State)
+	case electing.NoticeReopened, electing.NoticeSetAside:
+		return election.ReopeningBody(n.What, s.State)
 	case committee.NoticeChange:
 		if last := len(s.Votes) - 1; last >= 0 {
 			return blocks.Names(s.Votes[last].Recalled)

@@ -67,7 +67,13 @@ func (k *checker) checkFiling(ctx context.Context, complains bool) error {
 	}
 	k.checkBallot(*held)
 	if k.Received.IsZero() || k.Received.After(k.today) || k.Received.Before(held.Announced) {
-		k.Block("ruling.received", "received", "请填写哪天收到：不早于公布结果的%s，不晚于今天", held.Announced.Long())
+		k.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天", held.Announced.Long())
+		return nil
+	}
+	if k.Round == Own {
+		if !held.State().IsOnFile() {
+			k.Block("ruling.not_filed", "round", "选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
+		}
 		return nil
 	}
 	if err := k.planTimetable(ctx); err != nil {

@@ -51,6 +51,8 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 	switch n.What {
 	case electing.NoticeAnnulled:
 		return f.AnnulmentNotice()
+	case electing.NoticeReseated:
+		return f.reseatingNotice()
 	case electing.NoticeDecided:
 		text := f.receiptSentence()
 		if f.Scope != "" {

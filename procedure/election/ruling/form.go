@@ -21,7 +21,7 @@ type Form struct {
 	Points    string `json:"points"`
 
 	// Of a complaint. By and Phone are private.
-	Round         string            `json:"round,omitempty"`   // first, or Appeal
+	Round         string            `json:"round,omitempty"`   // first, Appeal or Own
 	Appeals       string            `json:"appeals,omitempty"` // number of the complaint whose decision is reviewed
 	By            string            `json:"by,omitempty"`
 	Phone         string            `json:"phone,omitempty"`
@@ -30,6 +30,8 @@ type Form struct {
 	AgainstStreet bool              `json:"against_street,omitempty"`
 	Ballot        int               `json:"ballot,omitempty"` // that a recount reopens; 0: the last one at that time
 	Reseated      []electing.Reseat `json:"reseated,omitempty"`
+	Voters        int64             `json:"voters,omitempty"`  // the right size of the roll
+	Erratum       string            `json:"erratum,omitempty"` // any other correction of the filed result, in words
 
 	// Of the annulment. Winners and From are derived where the scope and the ground decide them.
 	Scope   electing.Scope `json:"scope,omitempty"`
@@ -44,6 +46,9 @@ type Form struct {
 
 // Appeal is the Round of a request to review the decision on a complaint (复核).
 const Appeal = "appeal"
+
+// Own is the Round in which the street or the district corrects a filed result of its own accord. Nobody has complained.
+const Own = "own"
 
 // Irreversible is the advice to the reviewer of a published annulment, which cannot be lifted.
 const Irreversible = "已经公布的无效认定，本平台不能撤销，也不能恢复原来的当选。复核认为认定不当的，请选“反映的问题属实”，在意见里写明；重新选举照常举行，原当选人可以再参选。" +
@@ -90,6 +95,11 @@ type Facts struct {
 	Above    bool          `json:"above,omitempty"`
 	Appeal   bool          `json:"appeal,omitempty"`
 	Received calendar.Date `json:"received,omitzero"`
+	Own      bool          `json:"own,omitempty"`
+	// SameWinners: the correction of the result leaves the winners as they are. It changes the roll's size from Announced to Voters, if set.
+	SameWinners bool  `json:"same_winners,omitempty"`
+	Announced   int64 `json:"announced,omitempty"`
+	Voters      int64 `json:"voters,omitempty"`
 	// AfterAnnulment: the decision under review has published an annulment, which no review lifts.
 	AfterAnnulment bool `json:"after_annulment,omitempty"`
 
@@ -176,6 +186,10 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 		return "反映的问题属实，不影响选举结果"
 	case stage == l.Recount.Name && a == procedure.Keep:
 		return "选票已经重新清点，以最后公布的选举结果为准"
+	case stage == l.Reseat.Name && a == procedure.Submit && f.Own:
+		return "选举结果已经更正"
+	case stage == l.Reseat.Name && a == procedure.Submit && f.SameWinners:
+		return "申诉成立，选举结果已经更正，当选人不变"
 	case stage == l.Reseat.Name && a == procedure.Submit:
 		return "申诉成立，当选人已经按重新清点的结果更正"
 	case stage == l.Annul.Name && a == procedure.Submit:
@@ -192,7 +206,7 @@ func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int6
 	if stage == f.Level().Reseat.Name && a == procedure.Submit {
 		all = append(all, f.reseatingNotice())
 	}
-	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() {
+	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() && !f.Own {
 		all = append(all, f.ComplaintNotice(outcome, figures))
 	}
 	return all

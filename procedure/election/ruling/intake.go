@@ -92,6 +92,13 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 		District: f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice, Received: f.Received,
 		Scope: f.Scope, Offices: f.Offices, Ground: f.Ground, Day: f.Day,
 		Partial: held.Asked.Partial || f.Scope != electing.Whole, Term: held.Asked.Term, Chooser: held.Asked.Chooser}
+	if f.Round == Own {
+		facts.Own, facts.Title = true, held.Title+"：更正选举结果"
+	}
+	facts.SameWinners = len(f.Reseated) == 0 && (f.Voters > 0 || f.Erratum != "")
+	if f.Voters > 0 {
+		facts.Announced, facts.Voters = held.State().LastCount().Voters, f.Voters
+	}
 	if facts.Appeal {
 		facts.Title = held.Title + "：申诉复核"
 		if facts.Above, err = i.isDistrictLevel(ctx, f.Appeals); err != nil {

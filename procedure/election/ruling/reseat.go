@@ -13,21 +13,22 @@ import (
 	"gongzhi/rules"
 )
 
-// Until a result is filed (备案), its count sheets are corrected in the election itself. Afterwards a complaint seats the true winner.
+// Until a result is filed (备案), its count sheets are corrected in the election itself. Afterwards a complaint, or the
+// authority of its own accord, seats the true winner or corrects a figure.
 
-// Reseat is the answer that a recount has shown other people to be elected than those on file.
+// Reseat is the answer that a recount has shown the result on file to be wrong.
 const Reseat procedure.Answer = "reseat"
 
-// newReseatStage returns the stage in which the authority in seat names the true winners. See newLevel for suffix and prefix.
+// newReseatStage returns the stage in which the authority in seat corrects a filed result. See newLevel for suffix and prefix.
 func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage {
-	return procedure.Stage{Name: "reseat" + suffix, Title: prefix + "更正当选人", Segment: "处理", Does: "按清点的结果写明谁当选，公布",
+	return procedure.Stage{Name: "reseat" + suffix, Title: prefix + "更正结果", Segment: "处理", Does: "写明更正的当选人、名单人数或者其他内容，公布",
 		Seat: seat, EscalateTo: district, Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
-		Basis:   procedure.Basis{Text: "本平台设定：备案以后清点出当选人有误的，由处理申诉的机关更正", Tag: "D"},
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"reseated"}, Irrevocable: true},
+		Basis:   procedure.Basis{Text: "本平台设定：备案以后查明结果有误的，由街道或者区级机关更正", Tag: "D"},
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"reseated", "voters", "erratum"}, Irrevocable: true},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "附上清点记录，公布更正", Said: "更正当选人", Effect: procedure.Forward, Attachment: true, Last: true,
-				After: "立即生效；当选证书和备案表按更正后的名单重新打印，原来的证书须收回"},
-			{Answer: procedure.Abandon, Label: "不更正", Said: "不更正", Effect: procedure.Stop, Opinion: true, After: "回到处理申诉"},
+			{Answer: procedure.Submit, Label: "附上清点或者核对的记录，公布更正", Said: "更正结果", Effect: procedure.Forward, Attachment: true, Last: true,
+				After: "立即生效；备案表重新打印；当选人有变的，重新打印当选证书，收回原来的"},
+			{Answer: procedure.Abandon, Label: "不更正", Said: "不更正", Effect: procedure.Stop, Opinion: true, After: "结果不变；有申诉的，回到处理申诉"},
 		}}
 }
 
@@ -52,9 +53,10 @@ func (k *checker) checkReseating(ctx context.Context) error {
 	case !held.State().IsOnFile():
 		k.Block("ruling.not_filed", "reseated", "选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
 		return nil
-	case len(k.Reseated) == 0:
-		k.Block("form.required", "reseated", "请写明谁没有当选，谁当选")
+	case len(k.Reseated) == 0 && k.Voters == 0 && isBlank(k.Erratum):
+		k.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
 	}
+	k.checkRollSize(*held)
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	var named []string
@@ -74,10 +76,26 @@ func (k *checker) checkReseating(ctx context.Context) error {
 	return k.checkNotSuperseded(ctx)
 }
 
+// checkRollSize blocks a corrected number of voters with which a ballot would be impossible, or short of its quorum.
+func (k *checker) checkRollSize(held election.Held) {
+	for _, c := range held.State().Standing() {
+		if k.Voters == 0 || c.Tally == nil || c.State != rules.ElectionValid {
+			continue
+		}
+		switch t, tested := c.Tally.Result.Turnout(); {
+		case k.Voters < c.Issued:
+			k.Block("ruling.voters", "voters", "第 %d 次投票发出了 %d 张选票，名单上的人不会更少", c.Ballot, c.Issued)
+		case tested && !t.OK(t.Part, k.Voters):
+			k.Block("ruling.voters", "voters", "名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
+				k.Voters, t.Least(k.Voters), c.Ballot, t.Part)
+		}
+	}
+}
+
 // checkTrueWinner blocks a row unless its winner stood or was written in for the office, can be elected, and has enough votes.
 // everybody are the present winners.
 func (k *checker) checkTrueWinner(held election.Held, row electing.Reseat, office rules.Office, everybody []string) {
-	barred := slices.Concat(everybody, held.Asked.Barred, held.Asked.Retired, held.Asked.Died)
+	barred := slices.Concat(everybody, held.Asked.Barred, held.Asked.Retired, held.Asked.Died, held.Asked.Disqualified)
 	for _, c := range slices.Backward(held.State().Standing()) {
 		if c.Tally == nil || k.Ballot != 0 && c.Ballot != k.Ballot || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
 			continue
@@ -121,10 +139,21 @@ func (k *checker) checkReseatedCommittee(held election.Held, everybody []string)
 	}
 }
 
-// reseatingNotice returns the notice of the true winners. Their names are added when it is recorded.
+// reseatingNotice returns the notice that corrects a filed result. Names and other texts are added when it is recorded.
 func (f Facts) reseatingNotice() procedure.Posted {
-	return procedure.Posted{What: electing.NoticeReseated, Title: f.Name + "：当选人更正公告", Signed: f.Host,
-		Text: "经重新清点，" + f.Name + "的当选人更正如下，其他人的当选有效："}
+	n := procedure.Posted{What: electing.NoticeReseated, Title: f.Name + "：当选人更正公告", Signed: f.Host}
+	if f.Voters > 0 {
+		n.Text = fmt.Sprintf("%s的名单人数原为 %d 人，现为 %d 人，选举仍然有效。", f.Name, f.Announced, f.Voters)
+	}
+	switch {
+	case f.SameWinners:
+		n.Title, n.Text = f.Name+"：选举结果更正公告", "经核实，已经公布的结果有误，现予更正，当选人不变。"+n.Text
+	case f.Own:
+		n.Text += "经核实，" + f.Name + "的当选人更正如下，其他人的当选有效："
+	default:
+		n.Text += "经重新清点，" + f.Name + "的当选人更正如下，其他人的当选有效："
+	}
+	return n
 }
 
 // reseatingRows returns the part of that notice which names people.
@@ -132,5 +161,8 @@ func (f Form) reseatingRows() (body blocks.Body) {
 	for _, row := range f.Reseated {
 		body = blocks.Join(body, blocks.Text(fmt.Sprintf("%s得 %d 票，当选；原来公布的%s没有当选。", row.Winner, row.Votes, row.Announced)))
 	}
-	return body
+	if f.Round == Own { // a complaint's points are the complainant's words, and its decision has a notice of its own
+		body = blocks.Join(body, blocks.Pair("理由", f.Points))
+	}
+	return blocks.Join(body, blocks.Text(f.Erratum))
 }

@@ -70,7 +70,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
 		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
 		Options: []procedure.Option{unchanged,
-			forward(Reseat, "已经备案的当选人有误，按清点的结果更正", "更正当选人", "接着写明谁当选，公布以后才生效"),
+			forward(Reseat, "已经备案的结果有误，按清点的结果更正", "更正结果", "接着写明更正的当选人或者数字，公布以后才生效"),
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
 	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
 		NoEarlierDay: true,
@@ -102,7 +102,7 @@ var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "�
 func Complaints() procedure.Procedure {
 	p := baseProcedure()
 	p.Kind, p.Name, p.Prefix, p.Start = electing.Complaint, "选举结果申诉", "XS", "登记申诉"
-	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。"
+	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。备案以后自己发现登记有误的，也在这里更正。"
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
 	p.Prepare, p.Decides = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}, []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"

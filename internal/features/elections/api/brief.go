@@ -20,6 +20,10 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 	case "decision":
 		b.AddLink("登记和答复申诉", "%s/roll", electionLink(kase.Number))
 		return s.addRollObjections(ctx, kase.Number, b)
+	case electing.CorrectRollStage:
+		b.AddLink("选民名单", "%s/roll", electionLink(kase.Number))
+	case electing.ReviewStage:
+		return s.addStruckToBrief(ctx, kase, b)
 	case "count":
 		b.AddLink("登记领票，录入计票单", "%s", electionLink(kase.Number))
 	case "witness":

@@ -45,7 +45,7 @@ func checkReopening(s electing.State, rulings electing.Rulings, ballot int) *pro
 			"误判为没有通过的，可以重新登记罢免要求，在「新的事实」里写明计票有误；误判为通过的，本人可以参加补选。")
 	case s.Closing != nil || s.IsOnFile():
 		return procedure.Conflictf("correction.final", "选举已经备案或者结束，计票单不能再更正（本平台设定：当选证书在备案时颁发）。"+
-			"请发起「选举结果申诉」，重新清点以后更正当选人。")
+			electing.OwnCorrectionAdvice+"。")
 	case slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
 		return procedure.Conflictf("correction.final", "已经按现在的结果认定部分当选无效，计票单不能再更正（本平台设定：无效认定不能撤销）。"+
 			"请发起「选举结果申诉」，备案以后按清点的结果更正当选人。")
@@ -61,7 +61,7 @@ func checkReopening(s electing.State, rulings electing.Rulings, ballot int) *pro
 func (s *Service) checkNotHeldBack(ctx context.Context, at BallotPath) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, at.Number)
 	if slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.N < at.Ballot && at.Ballot <= b.N+b.Skips }) {
-		return procedure.Conflictf(count.CodeBallot, "此前的投票重新清点，第 %d 次投票已经封存或者作废，不能录入计票单。", at.Ballot)
+		return procedure.Conflictf(count.CodeBallot, "此前的投票重新录入，第 %d 次投票已经封存或者作废，不能录入计票单。", at.Ballot)
 	}
 	return err
 }

@@ -261,6 +261,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
+		ballot.Election.Voters = electing.Rulings(b.Rulings).TrueVoters(ballot.Election.Voters)
 		view := newBallotView(ballot, p.announced, sheets, who.User, enters)
 		if view.Readings, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err

@@ -22,6 +22,7 @@ type ElectorateView struct {
 	Groups     []electorate.ResidentGroup `json:"groups"`
 	Versions   []electorate.Edition       `json:"versions" doc:"newest first"`
 	Objections []electorate.Appeal        `json:"objections"`
+	Struck     []electorate.Struck        `json:"struck,omitempty" doc:"who has been struck off since it was published"`
 	Twice      []TwiceView                `json:"twice" doc:"who is on the roll of another community too; it is settled only when nobody is"`
 	Readings   []roll.Reading             `json:"readings" doc:"who has seen who is on it, newest first, at most 50; empty for whoever may not know it"`
 	May        ElectorateRights           `json:"may"`
@@ -37,8 +38,9 @@ type TwiceView struct {
 
 // ElectorateRights is what the session may do with a roll.
 type ElectorateRights struct {
-	People bool `json:"people" doc:"see who is on the roll"`
-	Change bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
+	People  bool `json:"people" doc:"see who is on the roll"`
+	Change  bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
+	Restore bool `json:"restore,omitempty" doc:"restore people who were struck off, and note their objections, even if it is settled"`
 }
 
 // rollAccess is the roll of an election together with the current user's rights to it.
@@ -149,6 +151,9 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if !v.May.People {
 		return rest.Answer(v), nil // objections and duplicates contain names
 	}
+	if err := s.addStruck(ctx, f.kase, &v); err != nil {
+		return nil, err
+	}
 	if v.Readings, err = s.Readings.Of(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -214,17 +219,18 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 	return rest.Answer(page), nil
 }
 
-// CorrectionInput is a request to strike off and add individual voters.
+// CorrectionInput is a request to strike off and add individual voters, or to restore some.
 type CorrectionInput struct {
-	Strike []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
-	Add    []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
-	Why    string                 `json:"why" minLength:"1" blank:"no" maxLength:"200"`
+	Strike  []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
+	Add     []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
+	Restore []string               `json:"restore,omitempty" maxItems:"100" doc:"keys of those who were struck off and are put back"`
+	Why     string                 `json:"why" minLength:"1" blank:"no" maxLength:"200"`
 }
 
 // CorrectionView is the version of a roll that a correction has created.
 type CorrectionView struct {
 	electorate.Edition
-	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
+	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off, or a restoration that is not published"`
 }
 
 // correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each added
@@ -233,6 +239,10 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
+	}
+	if len(in.Body.Restore) > 0 {
+		v, err := s.restoreVoters(ctx, f, in.Body)
+		return rest.Answer(v), err
 	}
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
 		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
@@ -272,7 +282,7 @@ func (s *Service) warnOfStruckNominees(ctx context.Context, f rollAccess, strike
 	roll := electing.IndexRoll(lines)
 	for _, p := range f.rules.Nominees {
 		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
-			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请办理「候选人退出」。")
+			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请街道办理「取消候选人资格」。")
 		}
 	}
 	return warnings, err
@@ -304,8 +314,12 @@ func (s *Service) addRollObjection(ctx context.Context, in *rest.CaseBody[RollOb
 	if err != nil {
 		return nil, err
 	}
+	struck, err := s.listRestorable(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
 	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{ID: rand.Text(), Who: in.Body.Who, Voter: in.Body.Voter, Text: in.Body.Text,
-		At: s.Clock.Now(), Due: due.Day.String()})
+		At: s.Clock.Now(), Due: due.Day.String(), AgainstStriking: len(struck) > 0})
 	return rest.Answer(o), err
 }
 

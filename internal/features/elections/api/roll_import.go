@@ -19,6 +19,7 @@ type Electorates interface {
 	electorate.Reader
 	BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
 	CorrectElectorate(ctx context.Context, number string, strike []string, add []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	RestoreVoters(ctx context.Context, number string, back []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
 	AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error)
 	AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error
 	HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error)

@@ -45,7 +45,7 @@ func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 		}
 	}
 	for _, r := range rulings {
-		if r.Scope != "" || len(r.Reseated) > 0 {
+		if r.ChangesResult() {
 			v.Text += procedure.FullStop(r.Text)
 		}
 	}

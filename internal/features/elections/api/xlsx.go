@@ -76,6 +76,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Strea
 					return nil, err
 				}
 			}
+			b.Election.Voters = rulings.About(c.Number).TrueVoters(b.Election.Voters)
 			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b).afterRulings(rulings.About(c.Number)), sheets, papers)...)
 			for _, g := range papers.Groups {
 				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
@@ -237,7 +238,7 @@ func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rul
 		switch {
 		case o.Office != office:
 		case slices.Contains(o.Retired, name):
-			return "已经退出或者去世"
+			return "已经不是候选人"
 		case slices.Contains(o.Related, name):
 			return "近亲属已经当选"
 		case slices.Contains(o.Voided, name), slices.Contains(o.Elected, name) && rulings.Unseats(name):

@@ -186,6 +186,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 		return j, err
 	}
 	ballots[at].Election.Retired = now.Retired
+	announced := ballots[at].keepAnnouncedWinners(ballots[:at], now, o.Revised)
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
@@ -195,7 +196,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil || j.Why != "" {
 		return j, err
 	}
-	r.At = c.Now()
+	r.At, r.Announced = c.Now(), announced
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}

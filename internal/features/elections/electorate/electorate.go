@@ -115,6 +115,8 @@ type Appeal struct {
 	Upheld   bool       `json:"upheld"`
 	Answered *time.Time `json:"answered,omitempty"`
 	By       string     `json:"by,omitempty"`
+	// AgainstStriking admits the objection to a settled roll. It is not stored.
+	AgainstStriking bool `json:"-"`
 }
 
 // Place identifies a roll's community and election day, which determine the rolls that are searched for duplicates.
@@ -151,6 +153,8 @@ type Reader interface {
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
 	// Namesakes returns the voters of the newest version who have one of the names, compared with NormalizeName, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
+	// StruckSince returns the people of a version or of later ones who are not on the newest, in the order of their removal.
+	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
 	// FormerRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.

@@ -85,6 +85,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	}
 	for i, a := range all {
 		if !slices.ContainsFunc(all[i+1:], func(later confirmedResult) bool { return later.Ballot == a.Ballot }) {
+			a.Voters = rulings.TrueVoters(a.Voters)
 			c.Ballots = append(c.Ballots, a.summary()+strings.Join(a.result.Incidents, ""))
 		}
 	}
@@ -101,7 +102,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
 	}
 	if gone := e.retiredWinners(all); len(gone) > 0 {
-		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票过线，已经退出或者去世，不计入当选。")
+		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票过线，已经不是候选人，不计入当选。")
 	}
 	if open := last.describeOpenSeats(); open != "" {
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")

@@ -122,7 +122,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	}
 	r.Remarks = append(r.Remarks, describeAnnulments(rulings)...)
 	if e.isBeingRecounted(b) && len(later) == 0 {
-		r.Remarks = append(r.Remarks, "这次投票正在重新清点，以清点以后的报告单为准。")
+		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
 	for _, o := range a.result.Sheet.Offices {
 		r.Offices = append(r.Offices, a.reportOffice(o))
@@ -194,7 +194,7 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
 		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
 		note(electing.HasName(decided.Elected, v.Name), wins)
 		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
-		note(electing.HasName(decided.Retired, v.Name), "已退出或者去世")
+		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
 	}
@@ -246,7 +246,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
 		} else if electing.HasName(retired, s.Name) {
-			remarks = append(remarks, s.Name+"后来退出或者去世，不计入当选。")
+			remarks = append(remarks, s.Name+"后来不再是候选人，不计入当选。")
 		}
 	}
 	if len(later) > 0 && later[0].Ballot == a.Ballot {
@@ -262,7 +262,7 @@ func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Ruli
 
 func describeAnnulments(rulings electing.Rulings) (sentences []string) {
 	for _, r := range rulings {
-		if r.Scope != "" || len(r.Reseated) > 0 {
+		if r.ChangesResult() {
 			sentences = append(sentences, r.Text)
 		}
 	}

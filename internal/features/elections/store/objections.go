@@ -35,14 +35,15 @@ func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorat
 	})
 }
 
-// AddRollObjection stores and returns o, and refuses if the roll is settled or missing. If o.ID is already stored, it changes nothing.
+// AddRollObjection stores and returns o, and refuses if the roll is missing, or settled (see Appeal.AgainstStriking).
+// If o.ID is already stored, it changes nothing.
 func (w *Writer) AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error) {
 	o.At = db.Clean(o.At)
 	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {
 		return o, err
 	}
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
-		if row.Settled {
+		if row.Settled && !o.AgainstStriking {
 			return rollSettledError()
 		}
 		people, err := w.rolls.Roll(tx, number)

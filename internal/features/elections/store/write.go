@@ -132,34 +132,46 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 				return err
 			}
 		}
-		var rows []voterRow
-		if err := tx.Where("case_number = ? AND until = 0", number).Order("no").Find(&rows).Error; err != nil {
-			return fmt.Errorf("read the voters' roll: %w", err)
-		}
-		people, err := w.rolls.Roll(tx, number)
-		if err != nil {
-			return err
-		}
-		voters, err := decryptVoters(people, rows)
-		if err != nil {
-			return err
-		}
 		more = slices.Clone(more)
 		for i := range more {
-			if at := slices.IndexFunc(voters, func(o electorate.Elector) bool { return o.Same(more[i].Prints) }); at >= 0 {
-				return db.Conflict(electorate.CodePerson, "%s已在名单上：第 %s 号", more[i].Name, voters[at].No)
-			}
-			row.LastNo++
-			more[i].No = electorate.FormatNumber(row.LastNo)
-			voters = append(voters, more[i])
+			more[i].No = ""
 		}
-		if len(voters) == 0 {
-			return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
-		}
-		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
-		return insertVersion(tx, people, row, more, v)
+		return w.appendVoters(tx, row, more, &v)
 	})
 	return v, err
+}
+
+// appendVoters stores version v of a roll, which has its current voters and more, and completes v. Those of more without a free number
+// get the next ones. It refuses a voter who is already listed, and a version without voters.
+func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elector, v *electorate.Edition) error {
+	var rows []voterRow
+	if err := tx.Where("case_number = ? AND until = 0", row.CaseNumber).Order("no").Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the voters' roll: %w", err)
+	}
+	people, err := w.rolls.Roll(tx, row.CaseNumber)
+	if err != nil {
+		return err
+	}
+	voters, err := decryptVoters(people, rows)
+	if err != nil {
+		return err
+	}
+	for i, added := range more {
+		if at := slices.IndexFunc(voters, func(o electorate.Elector) bool { return o.Same(added.Prints) }); at >= 0 {
+			return db.Conflict(electorate.CodePerson, "%s已在名单上：第 %s 号", added.Name, voters[at].No)
+		}
+		isTaken := slices.ContainsFunc(voters, func(o electorate.Elector) bool { return o.No == added.No })
+		if added.No == "" || isTaken || added.No > electorate.FormatNumber(row.LastNo) {
+			row.LastNo++
+			more[i].No = electorate.FormatNumber(row.LastNo)
+		}
+		voters = append(voters, more[i])
+	}
+	if len(voters) == 0 {
+		return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
+	}
+	v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
+	return insertVersion(tx, people, row, more, *v)
 }
 
 // SettleElectorate makes the newest version of a roll final, and returns its number of voters, or 0 without a roll.

@@ -148,7 +148,8 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
         <h3>哪一项写错了</h3>
         {view.has_sheets && (
           <p>
-            票数录错了的，到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>更正计票单。
+            票数录错了的，到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>
+            更正计票单；监票人还没有确认的，请他在待办里点「数字有疑问，重新清点」。
           </p>
         )}
         {picker(wanted && !wanted.allowed ? wanted.title : undefined)}

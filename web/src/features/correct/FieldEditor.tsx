@@ -28,16 +28,17 @@ export function FieldEditor({ detail, field, form, findings, refused, onChange, 
   const type = filing.schema.properties?.[field]?.type;
   const [line] = linesOf([field], filing.schema, filing.ui, filing.form, unitName);
   const isGroup = type === "array" || type === "object";
+  const isTable = isGroup && filing.ui?.widgets?.[field] !== "words"; // a list of words has one input
   const input = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const control = isGroup
+    const control = isTable
       ? null
       : input.current?.querySelector<HTMLInputElement>("input:checked, input:not([type=radio]), textarea");
     control?.focus();
     if (control?.tagName === "INPUT") {
       control.select();
     }
-  }, [isGroup]);
+  }, [isTable]);
   if (!line) {
     return null;
   }

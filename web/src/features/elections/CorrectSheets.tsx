@@ -29,10 +29,17 @@ export function CorrectSheets({ number, ballot }: { number: string; ballot: Elec
         onOk={() => form.submit()}
         onCancel={() => setOpen(false)}
       >
-        <p>街道确认以后，各投票站的计票单由两个人重新录入，监票人确认，结果重新公布。原来的录入记录保留。</p>
+        <p>
+          街道确认以后，各投票站的计票单由两个人重新录入，监票人确认，结果重新公布，写明原为多少、现为多少。原来的录入记录保留。
+        </p>
         <p className="muted">此后还没有使用的投票随即取消；已经使用的，结果不变就仍然有效，结果改变就公告作废。</p>
         <Form form={form} layout="vertical" onFinish={send}>
-          <Form.Item name="reason" label="理由" rules={[{ required: true, whitespace: true, message: "请写明理由" }]}>
+          <Form.Item
+            name="reason"
+            label="理由"
+            extra="随更正公告公布"
+            rules={[{ required: true, whitespace: true, message: "请写明理由" }]}
+          >
             <Input.TextArea rows={3} maxLength={2000} />
           </Form.Item>
         </Form>

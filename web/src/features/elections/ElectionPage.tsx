@@ -135,6 +135,11 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}
+      {b.result && !b.result.confirmed && (
+        <p className="muted">
+          发现录错了的，请告诉监票人：由他在待办「监票」里点「数字有疑问，重新清点」，勾选那个投票站，就可以重新录入。结果还没有公布，不发更正公告。
+        </p>
+      )}
       {b.may_correct && <CorrectSheets number={board.case.number} ballot={b} />}
       <BallotPapers number={board.case.number} ballot={b.n} />
       <CountReadings ballot={b} />

@@ -13,6 +13,7 @@ import { useElection } from "../api";
 import { answerRollObjection, objectToRoll, takeOverRoll, useElectorate, useRollWrite } from "./api";
 import { ElectorateImport } from "./ElectorateImport";
 import { Enrol } from "./Enrol";
+import { StruckVoters } from "./StruckVoters";
 import { Voters } from "./Voters";
 import "./roll.css";
 
@@ -72,6 +73,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
       {change && version === 0 && <ElectorateImport number={number} first />}
       {version > 0 && may.people && <Voters number={number} groups={roll.groups} change={change} />}
       {change && version > 0 && <Enrol number={number} groups={roll.groups} />}
+      <StruckVoters number={number} roll={roll} />
       {version > 0 && may.people && <Objections number={number} roll={roll} />}
       {change && version > 0 && <ElectorateImport number={number} first={false} />}
       <Versions roll={roll} />
@@ -130,7 +132,7 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
       id="electorate"
       title="对选民名单的申诉"
       empty="没有申诉"
-      hint="自名单公布之日起 5 日内可以申诉，登记后列在这里；3 日内答复，全部答复后名单才能确定。"
+      hint="自名单公布之日起 5 日内可以申诉，登记后列在这里；3 日内答复，全部答复后名单才能确定。被除名的人，投票日以前都可以申诉。"
       example="例如 00012；漏登的人不用填"
       lineLength={10}
       items={roll.objections.map(({ voter, due, ...o }) => ({
@@ -138,7 +140,8 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
         due: shortDay(due),
         ...(voter ? { line: `第 ${voter} 号` } : {}),
       }))}
-      may={roll.may.change && !roll.settled}
+      may={roll.may.change && (!roll.settled || roll.objections.some((o) => !o.answered))}
+      mayAdd={(roll.may.change && !roll.settled) || Boolean(roll.may.restore)}
       add={({ line, ...o }) => add.mutateAsync({ ...o, ...(line ? { voter: line } : {}) })}
       answer={(id, body) => answer.mutateAsync({ id, body })}
     />

@@ -5,6 +5,7 @@ import type { Elector } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { useElection } from "../api";
 import { useElectorate, useWholeRoll } from "./api";
+import { StruckSheet } from "./StruckVoters";
 import "../../../components/print.css";
 import "./roll.css";
 
@@ -13,6 +14,7 @@ export function Component() {
   const { number = "" } = useParams();
   const [search] = useSearchParams();
   const group = search.get("group");
+  const onlyStruck = search.get("only") === "struck";
   const board = useElection(number);
   const roll = useElectorate(number);
   const voters = useWholeRoll(number, group ? { group } : {});
@@ -36,11 +38,11 @@ export function Component() {
             <EmptyState title="名单上没有人" hint="导入选民名单以后再打印。" />
           ) : (
             <main className="sheet">
-              <h1>选民名单</h1>
+              <h1>{onlyStruck ? "选民名单的更正" : "选民名单"}</h1>
               <p className="roll-print-about">
                 {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期以前向选举委员会提出。
               </p>
-              {byGroup(all).map(([name, people]) => (
+              {byGroup(onlyStruck ? [] : all).map(([name, people]) => (
                 <section key={name} className="roll-print-group">
                   <h2>
                     {name}（{people.length} 人）
@@ -55,6 +57,7 @@ export function Component() {
                   </ul>
                 </section>
               ))}
+              <StruckSheet struck={roll.data?.struck?.filter((v) => !group || v.group === group)} />
               <p className="hash num">核对码 {roll.data?.versions[0]?.fingerprint}</p>
             </main>
           )

@@ -84,7 +84,10 @@ export const importElectorate = (number: string, v: Import) =>
 export const takeOverRoll = (number: string) =>
   data(api.POST("/api/v1/elections/{number}/roll/former", { params: { path: { number }, header: once() } }));
 
-export const correctElectorate = (number: string, body: { strike?: string[]; add?: Enrolment[]; why: string }) =>
+export const correctElectorate = (
+  number: string,
+  body: { strike?: string[]; add?: Enrolment[]; restore?: string[]; why: string },
+) =>
   data(api.POST("/api/v1/elections/{number}/roll/corrections", { params: { path: { number }, header: once() }, body }));
 
 export const objectToRoll = (number: string, body: { who: string; voter?: string; text: string }) =>

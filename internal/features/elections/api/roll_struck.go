@@ -1,0 +1,126 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Whoever is struck off a published roll is named, and can object and be restored until the poll, even after the roll is settled.
+
+// listStruck returns who has been struck off a case's roll since its first publication.
+func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.Struck, error) {
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(state.Exits, func(e procedure.StageExit) bool { return e.Stage == "roll" })
+	if i < 0 {
+		return nil, nil
+	}
+	return electorate.ListStruck(ctx, s.Electorates, number, state.Exits[i].Typed)
+}
+
+// listRestorable returns those of listStruck who can still be restored: all of them, until the first ballot opens.
+func (s *Service) listRestorable(ctx context.Context, number string) ([]electorate.Struck, error) {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if err != nil || len(ballots) > 0 {
+		return nil, err
+	}
+	return s.listStruck(ctx, number)
+}
+
+// addStruck adds to v the people who were struck off, and whether the user may restore them. It logs that their names were read.
+func (s *Service) addStruck(ctx context.Context, kase record.Case, v *ElectorateView) (err error) {
+	if v.Struck, err = s.listStruck(ctx, kase.Number); err != nil || len(v.Struck) == 0 {
+		return err
+	}
+	for i := range v.Struck {
+		v.Struck[i].Prints, v.Struck[i].Traits = electorate.Prints{}, electorate.Traits{}
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	v.May.Restore = v.May.Change && kase.State.Open() && len(ballots) == 0
+	return s.Readings.Read(ctx, kase)
+}
+
+// restoreVoters puts people who were struck off back on the roll. If the roll is settled, it publishes that in the user's name.
+func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in CorrectionInput) (v CorrectionView, err error) {
+	number := f.kase.Number
+	if len(in.Strike)+len(in.Add) > 0 {
+		return v, procedure.Invalidf("electorate.correction", "恢复登记不能与除名、补登同时办理。")
+	}
+	struck, err := s.listRestorable(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	var back []electorate.Elector
+	for _, key := range in.Restore {
+		i := slices.IndexFunc(struck, func(o electorate.Struck) bool { return o.Key == key })
+		if i < 0 {
+			return v, procedure.Conflictf(electorate.CodeNone, "这个人已经恢复，或者投票已经开始。投票以后有异议的，请向街道提出「选举结果申诉」。")
+		}
+		back = append(back, struck[i].Elector)
+	}
+	if f.rules.Mode == rules.HouseholdReps {
+		if err := electorate.CheckHouseholds(ctx, s.Electorates, number, nil, back); err != nil {
+			return v, err
+		}
+	}
+	roll, err := s.Electorates.Electorate(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	v.Edition, err = s.Electorates.RestoreVoters(ctx, number, back, electorate.Edition{Why: in.Why, By: f.by.Title(), At: s.Clock.Now()})
+	if err != nil || !roll.Settled { // the end of the objections publishes all corrections
+		return v, err
+	}
+	refused, err := s.Cases.Amend(ctx, cases.Amendment{Key: fmt.Sprintf("%s.roll.%d", number, v.Version), By: f.by, Case: number,
+		Stage: electing.CorrectRollStage, Form: json.RawMessage("{}"), Reason: fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back))})
+	if err != nil { // the roll has changed, so the request must not fail
+		s.Logger.WarnContext(ctx, "publish a restoration to a voters' roll", "case", number, "error", err)
+	}
+	if err != nil || refused != "" {
+		v.Warnings = []string{"登记已经恢复。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。"}
+	}
+	return v, nil
+}
+
+// addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters, and warns of unanswered objections.
+func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+	f, err := s.loadRollAccess(ctx, kase.Number)
+	if procedure.AsError(err) != nil || err == nil && !f.may.People { // the case has no roll, or the user may not see it
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	var v ElectorateView
+	if err := s.addStruck(ctx, kase, &v); err != nil || len(v.Struck) == 0 {
+		return err
+	}
+	table := procedure.BriefTable{
+		Title:   fmt.Sprintf("选民名单公布以后除名 %d 人", len(v.Struck)),
+		Folded:  true,
+		Columns: []procedure.BriefColumn{{Title: "编号"}, {Title: "姓名", Main: true}, {Title: "原因"}, {Title: "经办"}},
+	}
+	for _, p := range v.Struck {
+		table.AddRow(p.No, p.Name, p.Why, p.By)
+	}
+	b.AddTable(table)
+	objections, err := s.Electorates.RollObjections(ctx, kase.Number)
+	if open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil }); len(open) > 0 {
+		b.Findings.Warn("roll.struck", "", "有 %d 件对选民名单的申诉没有答复。", len(open))
+	}
+	return err
+}

@@ -1,0 +1,168 @@
+package election
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/rules"
+)
+
+// Disqualify is the amendment with which the street removes a person whom it has vetted and now finds unfit, or revokes that decision.
+var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资格", Segment: "候选人", Does: "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
+	Undated: "发现了才办理，到备案为止", Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+	Editing:  procedure.Editing{Corrects: true, Asks: []string{"checks"}, Anew: true},
+	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明依据的文书，公布决定"),
+	Amends: &procedure.Amendment{
+		During: []string{Nominees.Name, WaitObjections, Objections.Name, Preselection.Name, Final.Name, StandDown.Name, Place.Name, Proxies.Name,
+			Meeting.Name, WaitPolling, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot,
+			WriteInVetting.Name, Review.Name},
+		Unless: []string{procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Renomination.Name, Revetting.Name, NewDay.Name},
+		Closed: "资格审查以后、备案以前才能取消资格。正在提名、补充提名或者另定选举日的，等那一步办完；已经备案的，请发起「认定选举无效」",
+	}}
+
+// disqualify records whom the street finds unfit and whom it restores. A winner's election becomes void. While no ballot is in use or
+// valid, reserves fill the list up.
+func (k *checker) disqualify(h *history) {
+	revocable := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return !p.isAmong(h.revocable) })
+	changed, rows := k.findChangedDecisions(h.standing, revocable)
+	failed := k.recordVetting(h, changed)
+	k.propose("checks", rows)
+	k.derive("checks", nil)
+	if len(changed) == 0 {
+		k.Block("election.check", "checks", "请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
+	}
+	for _, p := range changed {
+		if indexOfPerson(failed, p) >= 0 {
+			k.removeDisqualified(h, p)
+		} else if indexOfPerson(revocable, p) >= 0 {
+			k.restoreDisqualified(h, p)
+		}
+	}
+	deriveList(k, "disqualified", k.form.Disqualified)
+	deriveList(k, "barred", k.form.Barred)
+	if len(failed) > 0 && !h.isBallotOpen() && !h.decided {
+		k.replaceDisqualified(h)
+	}
+}
+
+// findChangedDecisions returns the people whose verdict the form changes, and a row for everybody with the verdict in force. It leaves
+// only the changed rows in k.form.Checks, and those with an unknown name, which recordVetting refuses.
+func (k *checker) findChangedDecisions(standing, disqualified []Person) (changed []Person, rows []Decision) {
+	k.form.Checks = slices.Clone(k.form.Checks)
+	for i, p := range slices.Concat(standing, disqualified) {
+		row := Decision{Name: p.Name, Office: p.Office, Result: fit}
+		if i >= len(standing) {
+			row.Result = unfit
+		}
+		rows = append(rows, row)
+		isOwn := func(d Decision) bool { return p.isAmong([]string{d.Name}) }
+		k.form.Checks = slices.DeleteFunc(k.form.Checks, func(d Decision) bool {
+			return isOwn(d) && cmp.Or(d.Result, row.Result) == row.Result && (d.Ground == "" || row.Result == unfit)
+		})
+		if slices.ContainsFunc(k.form.Checks, isOwn) {
+			changed = append(changed, p)
+		}
+	}
+	return changed, rows
+}
+
+// removeDisqualified takes p off k.form's list, voids the election of a winner, and warns of what follows.
+func (k *checker) removeDisqualified(h *history, p Person) {
+	k.form.Disqualified = union(k.form.Disqualified, p.Name)
+	k.form.People = slices.Clone(k.form.entered)
+	k.form.Normalize()
+	then := "不再是候选人"
+	switch {
+	case hasName(h.last.winners(), p.Name):
+		k.form.Barred = union(k.form.Barred, p.Name)
+		k.warnOfQuotaSeat(h, "checks", p.Name)
+		then = "当选无效，名额另行选举，结果随即重新公布"
+	case h.isBallotOpen():
+		then = "选票不改，得票照记，不计入当选"
+	}
+	k.Warn("election.unfit", "checks", "%s取消资格以后，%s。公告不写情形和理由", p.Name, then)
+}
+
+// restoreDisqualified puts p back on k.form's list. If the office then has too many candidates, the last one to step in leaves again.
+func (k *checker) restoreDisqualified(h *history, p Person) {
+	k.form.Disqualified, k.form.Barred = except(k.form.Disqualified, []string{p.Name}), except(k.form.Barred, []string{p.Name})
+	people := k.form.entered
+	if indexOfPerson(people, p) < 0 {
+		people = append(slices.Clone(people), p)
+	}
+	isSettled := h.HasEntered(Final.Name) && !h.IsUnfinished(Preselection.Name) // otherwise a pre-selection decides
+	wasCrowded := k.form.needsPreselection(k.figures)
+	k.setPeople(people)
+	others := slices.DeleteFunc(slices.Clone(k.form.People), func(o Person) bool { return o.Office != p.Office || o.Name == p.Name })
+	slices.SortStableFunc(others, k.form.compareRanks)
+	then := ""
+	if isSettled && !wasCrowded && k.form.needsPreselection(k.figures) {
+		out := others[len(others)-1]
+		k.filterPeople(func(o Person) bool { return o.Name != out.Name })
+		then = "，递补的" + out.Name + "不再是候选人"
+	}
+	k.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
+}
+
+// replaceDisqualified promotes reserves, and warns if too few candidates remain.
+func (k *checker) replaceDisqualified(h *history) {
+	k.promoteReserves(h)
+	if slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
+		k.Warn("election.renomination", "checks", "剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
+	}
+	k.warnIfNoWoman(h)
+}
+
+// isBallotOpen reports whether people are voting, or their votes are being counted.
+func (h *history) isBallotOpen() bool { return h.counting && !h.called }
+
+// isRevisedBy reports whether the disqualifications that f adds or revokes can change a result that is announced or being counted.
+func (h *history) isRevisedBy(f Form) bool {
+	switch {
+	case h.isBallotOpen():
+		return true
+	case !h.voting || !h.decided:
+		return false
+	}
+	isRestoring := len(except(h.recorded.Disqualified, f.Disqualified)) > 0
+	return isRestoring || len(f.Barred) > len(h.recorded.Barred) || h.last.Result.Next == rules.NextRevote
+}
+
+// disqualificationNotice returns the notice of an answer to Disqualify, without names. It never gives the ground, which is private.
+func (f Facts) disqualificationNotice() procedure.Posted {
+	const subject, text = "候选人资格变动公告", "经街道复核，下列人员的候选人资格有变动（" + lawCommittee + "第十六条、第十八条）。"
+	if !f.Revises {
+		return f.Heading().streetNotice(NoticeDisqualified, subject, text)
+	}
+	return f.Heading().streetNotice(NoticeDisqualifiedLate, subject, text+
+		"已经发出的选票仍然有效；取消资格的，得票照记，不计入当选。结果因此改变的，另行公告；已经公布日期而没有开始的再次投票取消，仍然需要的另行公告。")
+}
+
+// disqualificationBody returns who has lost or regained the right to stand and, unless what is NoticeDisqualifiedLate, who stands now.
+func (f Form) disqualificationBody(what string, s State) blocks.Body {
+	before := s.formBefore(Disqualify)
+	body := blocks.Join(
+		blocks.NamesRow("不具备候选人资格，予以取消", except(f.Disqualified, before.Disqualified)),
+		blocks.NamesRow("当选无效", except(f.Barred, before.Barred)),
+		blocks.NamesRow("取消资格的决定有误，予以撤销", except(before.Disqualified, f.Disqualified)))
+	if what == NoticeDisqualifiedLate {
+		return body
+	}
+	listed := func(of Form) []string { return procedure.Map(of.People, func(p Person) string { return p.Name }) }
+	body = blocks.Join(body, blocks.NamesRow("不再递补", except(listed(before), slices.Concat(listed(f), f.Disqualified))))
+	body = blocks.Join(body, f.nextBallotRows(what, s.last))
+	if s.last.nextBallotHasAllCandidates() && slices.ContainsFunc(f.contests(), rules.Contest.Short) {
+		body = blocks.Join(body, blocks.Text("候选人不多于应选名额，随即补充提名，名单另行公布。"))
+	}
+	return body
+}
+
+// warnOfDisqualified warns that a disqualified person does not become a candidate by being nominated again.
+func (k *checker) warnOfDisqualified(*history) {
+	if names := k.form.Disqualified; len(names) > 0 {
+		k.Warn("election.unfit", "people", "%s已经取消资格，写在名单里也不算候选人", strings.Join(names, "、"))
+	}
+}

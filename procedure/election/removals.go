@@ -1,0 +1,219 @@
+package election
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Nobody leaves the list of nominees without a ground. This file checks that, and follows the grounds for the street's review.
+
+// removalGround is why a person has left the list of nominees, or has lost a seat.
+type removalGround int
+
+const (
+	removedWithoutGround removalGround = iota
+	removedByWithdrawal
+	removedByDeath
+	removedByVetting
+	removedByReturn // the street has sent the list back to have people replaced
+	removedByPreselection
+	removedByDisqualification
+	removedByRestoration // the person whom a reserve had replaced stands again
+	removedByVoiding
+	removedByStriking // off the voters' roll
+	removedByCorrection
+)
+
+var removalLabels = map[removalGround]string{
+	removedWithoutGround: "从名单里删去，没有登记原因", removedByWithdrawal: "本人退出", removedByDeath: "去世", removedByVetting: "资格审查不合格",
+	removedByReturn: "街道退回以后更换", removedByPreselection: "预选落选", removedByDisqualification: "街道取消资格",
+	removedByRestoration: "原候选人恢复，不再递补", removedByVoiding: "当选无效", removedByStriking: "从选民名单上除名", removedByCorrection: "登记有误，已经更正",
+}
+
+// removal is a person who has left the list, with the ground and the step that has recorded it.
+type removal struct {
+	Person
+	ground removalGround
+	step   string // the title of the stage
+	on     calendar.Date
+}
+
+// noteRemovals updates s.removals from the form of an answer. s.recorded must still be the previous form, and s.withdrawn the new list.
+func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
+	s.removals = slices.DeleteFunc(slices.Clone(s.removals), func(r removal) bool {
+		switch r.ground {
+		case removedByWithdrawal, removedByDeath:
+			return !r.isAmong(s.withdrawn)
+		case removedByVoiding:
+			return !r.isAmong(form.Barred)
+		}
+		return indexOfPerson(form.People, r.Person) >= 0
+	})
+	was := s.recorded
+	gone := slices.DeleteFunc(slices.Clone(was.People), func(p Person) bool {
+		return indexOfPerson(form.People, p) >= 0 && !p.isAmong(except(form.Barred, was.Barred))
+	})
+	for _, name := range (Form{People: gone}).notStanding(except(form.namedRemovals(), was.namedRemovals())) {
+		gone = append(gone, Person{Name: name}) // a reserve or a write-in
+	}
+	for _, p := range gone {
+		s.removals = append(s.removals, removal{p, s.findGround(a.Stage, form, p), a.Title, calendar.DateOf(a.At)})
+	}
+}
+
+// namedRemovals returns the people whom the form itself records as withdrawn, dead, disqualified or void.
+func (f Form) namedRemovals() []string {
+	return union(f.Withdrawn, slices.Concat(f.Disqualified, f.Barred)...)
+}
+
+// findGround returns why an answer to stage, which brings form, has removed p.
+func (s *State) findGround(stage string, form Form, p Person) removalGround {
+	switch {
+	case p.isAmong(form.Died):
+		return removedByDeath
+	case p.isAmong(form.Withdrawn):
+		return removedByWithdrawal
+	case p.isAmong(form.Disqualified):
+		return removedByDisqualification
+	case p.isAmong(form.Barred):
+		return removedByVoiding
+	case stage == Vetting.Name, stage == Revetting.Name:
+		return removedByVetting
+	case stage == Preselection.Name:
+		return removedByPreselection
+	case s.sentBack:
+		return removedByReturn
+	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
+		return removedByRestoration
+	}
+	return removedWithoutGround
+}
+
+// checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may have been entered by
+// mistake, so that only raises a doubt for the street.
+func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
+	isUnpublished := k.stage == Nomination.Name || k.stage == Renomination.Name && h.nominating == Final.Name
+	if h.sentBack && isUnpublished {
+		return nil
+	}
+	crowded := k.form.withPeople(h.standing).preselectionContests(k.figures)
+	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
+		isPreselected := !isUnpublished && slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
+		return isPreselected || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(k.form.Withdrawn)
+	})
+	struck, err := k.form.findStruckPeople(ctx, r, k.number, dropped)
+	for _, p := range dropped {
+		switch {
+		case indexOfPerson(struck, p) >= 0:
+		case indexOfPerson(h.vetted, p) < 0:
+			k.Doubt("election.dropped", "people", "已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明", p.Name)
+		default:
+			k.Block("election.withdrawn", "people", "%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
+				p.Name, Disqualify.Title)
+		}
+	}
+	return err
+}
+
+func (f Form) withPeople(people []Person) Form {
+	f.People = people
+	return f
+}
+
+// findStruckPeople returns those of people who cannot stand because they were struck off the roll of all voters.
+func (f Form) findStruckPeople(ctx context.Context, rolls electing.Electorates, number string, people []Person) ([]Person, error) {
+	if f.Mode != rules.AllVoters || len(people) == 0 {
+		return nil, nil
+	}
+	names := procedure.Map(people, Person.typedName)
+	listed, err := rolls.Namesakes(ctx, number, names)
+	if err != nil {
+		return nil, err
+	}
+	struck, err := rolls.StruckOff(ctx, number, names)
+	roll, former := electing.IndexRoll(listed), electing.IndexRoll(struck)
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
+		return len(roll.Find(p.typedName(), p.No)) > 0 || len(former.Find(p.typedName(), p.No)) == 0
+	}), err
+}
+
+// recordLeaversInNomination checks and stores which nominees have withdrawn or died before the vetting.
+func (k *checker) recordLeaversInNomination(h *history) {
+	k.checkNames("withdrawn", "退出或者去世的被提名人", k.form.Withdrawn, 0, 60)
+	if unknown := (Form{People: h.standing}).notStanding(except(k.form.Withdrawn, h.withdrawn)); len(unknown) > 0 {
+		k.Block("election.withdrawn", "withdrawn", "%.30s还没有登记为被提名人。不接受提名的，不用登记", unknown[0])
+	}
+	k.setLeavers(except(k.form.Withdrawn, k.form.Died))
+}
+
+// droppedNomineeRows returns the rows of the final list's notice that say which vetted nominees are missing from it, and why. The
+// pre-selection has a notice of its own.
+func (f Form) droppedNomineeRows(s State) blocks.Body {
+	vetted := func(names []string) []string { return except(names, Form{People: s.vetted}.notStanding(names)) }
+	var struck []string
+	if before := s.formBefore(Final); !before.needsPreselection(s.Pinned.Figures) {
+		struck = except(f.notStanding(procedure.Map(before.People, func(p Person) string { return p.Name })), f.namedRemovals())
+	}
+	return blocks.Join(
+		blocks.NamesRow("退出", vetted(except(f.Withdrawn, f.Died))),
+		blocks.NamesRow("去世", vetted(f.Died)),
+		blocks.NamesRow("取消资格", f.Disqualified),
+		blocks.NamesRow("已经从选民名单上除名", struck))
+}
+
+// formBefore returns the form as it was before the last answer to a stage; zero if no answer had changed it yet.
+func (s State) formBefore(stage procedure.Stage) Form {
+	a, _ := s.LastAnswer(stage.Name)
+	f := readForm(a.Previous)
+	f.Normalize()
+	return f
+}
+
+// listCorrectedAway returns the nominees whom corrections have deleted. The restated events no longer have them, so it reads the stored ones.
+func listCorrectedAway(events []procedure.Event) (all []removal) {
+	for _, e := range events {
+		if e.Type != procedure.CaseCorrected {
+			continue
+		}
+		before, after := readForm(procedure.FormBefore(events, e.Seq)).People, readForm(e.Fields).People
+		for _, p := range before {
+			if len(after) < len(before) && indexOfPerson(after, p) < 0 {
+				all = append(all, removal{p, removedByCorrection, "更正", calendar.DateOf(e.At)})
+			}
+		}
+	}
+	return all
+}
+
+// addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left without a ground.
+func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
+	all := slices.Concat(s.removals, slices.DeleteFunc(listCorrectedAway(in.Events), func(r removal) bool {
+		return indexOfPerson(f.People, r.Person) >= 0
+	}))
+	struck, err := f.findStruckPeople(ctx, i, in.Number, procedure.Map(all, func(r removal) Person { return r.Person }))
+	table := procedure.BriefTable{
+		Title:   fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),
+		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "原因"}, {Title: "环节"}, {Title: "日期"}},
+	}
+	for _, r := range all {
+		if r.ground == removedWithoutGround && indexOfPerson(struck, r.Person) >= 0 {
+			r.ground = removedByStriking
+		}
+		if r.ground == removedWithoutGround {
+			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单里删去，没有登记原因。请向选举委员会核实。", r.Name, r.step)
+		}
+		table.AddRow(r.Office.Label(), r.Name, removalLabels[r.ground], r.step, r.on.Long())
+	}
+	b.AddTable(table)
+	if len(all) == 0 {
+		b.Findings.Fine("election.dropped", "", "没有人退出名单")
+	}
+	return err
+}

@@ -1,0 +1,181 @@
+package election
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// An announced result changes only by a notice that says why, which figures differ, and who gains or loses a seat.
+
+// ReopeningNotice returns the notice that the sheets of a ballot are entered again: to correct what was typed or, if a complaint has
+// ordered it, after a recount. used is true if people have voted in a later ballot.
+func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Posted {
+	subject, text := "计票单更正公告", fmt.Sprintf("第 %d 次投票的计票单退回更正，由两人重新录入，", ballot)
+	if ordered {
+		subject, text = "重新清点公告", fmt.Sprintf("按申诉的处理要求，第 %d 次投票的选票重新清点，计票单由两人重新录入，", ballot)
+	}
+	text += "经监票人确认以后重新公布结果。已经公布而还没有开始的再次投票暂不举行，仍然需要的另行公告。"
+	if used {
+		text += "此后已经进行的投票暂时封存：结果不变的仍然有效，结果改变的作废。"
+	}
+	return h.streetNotice(electing.NoticeReopened, subject, text)
+}
+
+// ReopeningBody returns the reason for correcting count sheets, or who loses a seat when later ballots are set aside, by the notice's code.
+func ReopeningBody(what string, s electing.State) blocks.Body {
+	if what == electing.NoticeReopened && s.Reopening.Reason != "" {
+		return blocks.Pair("理由", s.Reopening.Reason)
+	}
+	last := s.LastCount()
+	void := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot > last.Ballot && isSettled(c.Tally) })
+	if what != electing.NoticeSetAside || void == nil {
+		return nil
+	}
+	return blocks.NamesRow("按作废的投票公布当选，现在不再当选", except((*tally)(void).winners(), (*tally)(last.Tally).winners()))
+}
+
+// findEarlierCount returns the tally of the latest count before the last one that passes a test, or nil.
+func findEarlierCount(s electing.State, passes func(electing.Count) bool) *electing.Tally {
+	for _, c := range slices.Backward(s.Counts[:max(len(s.Counts)-1, 0)]) {
+		if c.Tally != nil && passes(c) {
+			return c.Tally
+		}
+	}
+	return nil
+}
+
+// isSettled reports whether a tally says who sits: its ballot is valid, and no tie-break is due.
+func isSettled(t *electing.Tally) bool {
+	return t.Result.State == rules.ElectionValid && t.Result.Revote == nil
+}
+
+// resultChanges returns the end of a result notice: that it replaces an earlier one and why, and what differs from the earlier results.
+func resultChanges(s electing.State) blocks.Body {
+	last := s.LastCount()
+	if last.Tally == nil {
+		return nil
+	}
+	var body blocks.Body
+	if replaced := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot == last.Ballot }); replaced != nil {
+		note := fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", last.Ballot)
+		switch {
+		case last.Reopening.Ordered:
+			note = "按申诉的处理要求，选票已经重新清点。" + note
+		case last.Reopening.Reason != "":
+			note = "计票单已经更正，理由：" + procedure.FullStop(last.Reopening.Reason) + note
+		}
+		body = blocks.Join(blocks.Text(note), changedFigureRows(*replaced, *last.Tally))
+	}
+	before := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot <= last.Ballot && isSettled(c.Tally) })
+	if before == nil || last.Tally.Result.Revote != nil {
+		return body
+	}
+	return blocks.Join(body, changedSeatRows(before, last, len(body) > 0))
+}
+
+// changedFigureRows returns a row with both values for each figure that differs between two counts of a ballot.
+func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
+	add := func(what, unit string, was, is int64) {
+		if was != is {
+			rows = blocks.Join(rows, blocks.Pair(what, fmt.Sprintf("原为 %d %s，现为 %d %[2]s", was, unit, is)))
+		}
+	}
+	wasTurnout, wasTested := was.Result.Turnout()
+	if turnout, tested := is.Result.Turnout(); tested && wasTested {
+		add("名单人数", "人", wasTurnout.Whole, turnout.Whole)
+	}
+	add("发出选票", "张", was.Sheet.Issued, is.Sheet.Issued)
+	add("收回选票", "张", was.Sheet.Returned, is.Sheet.Returned)
+	for _, o := range was.Sheet.Plus(is.Sheet).Offices { // everybody whom either count names
+		before, after := findOfficeCount(was.Sheet, o.Office), findOfficeCount(is.Sheet, o.Office)
+		for _, v := range o.Votes {
+			add(v.Name+"的"+o.Office.Label()+"得票", "票", findVotesFor(before, v.Name), findVotesFor(after, v.Name))
+		}
+		add(o.Office.Label()+"的无效票", "张", before.Void, after.Void)
+		add(o.Office.Label()+"的弃权票", "张", before.Blank, after.Blank)
+	}
+	return rows
+}
+
+func findOfficeCount(sheet rules.CountSheet, office rules.Office) rules.OfficeCount {
+	if i := slices.IndexFunc(sheet.Offices, func(o rules.OfficeCount) bool { return o.Office == office }); i >= 0 {
+		return sheet.Offices[i]
+	}
+	return rules.OfficeCount{}
+}
+
+func findVotesFor(o rules.OfficeCount, name string) int64 {
+	if i := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return v.Name == name }); i >= 0 {
+		return o.Votes[i].For
+	}
+	return 0
+}
+
+// changedSeatRows returns a row for each winner of before who has no seat after the count last. If that count replaces an earlier one,
+// it adds a row for each new winner.
+func changedSeatRows(before *electing.Tally, last electing.Count, replaces bool) (rows blocks.Body) {
+	was, is := (*tally)(before).winners(), (*tally)(last.Tally).winners()
+	for _, name := range except(was, is) {
+		rows = blocks.Join(rows, blocks.Pair(name, "原来公布当选，现在不再当选："+explainLostSeat(name, before, last)))
+	}
+	for _, s := range last.Tally.Result.Seated {
+		if replaces && hasName(is, s.Name) && !hasName(was, s.Name) {
+			rows = blocks.Join(rows, blocks.Pair(s.Name, "原来没有当选，现在当选"+SeatedMember(last.Tally, s).Office.Label()))
+		}
+	}
+	return rows
+}
+
+// explainLostSeat returns why a winner of before has no seat after the count last.
+func explainLostSeat(name string, before *electing.Tally, last electing.Count) string {
+	now := last.Tally
+	gaveWay := func(list func(rules.OfficeResult) []string) bool {
+		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return hasName(list(o), name) })
+	}
+	isVoidWoman := func(other string) bool { return hasName(now.Women, other) && !hasName(before.Barred, other) }
+	switch {
+	case hasName(now.Barred, name):
+		return "当选无效"
+	case gaveWay(func(o rules.OfficeResult) []string { return o.Retired }):
+		return "已经不是候选人"
+	case gaveWay(func(o rules.OfficeResult) []string { return o.Related }):
+		return "有近亲属当选，须回避（" + lawCommittee + "第八条）"
+	case last.Reopening != electing.Reopening{}:
+		return "按更正以后的计票单没有当选"
+	case slices.ContainsFunc(now.Result.Left, func(s rules.Seated) bool { return s.Name == name }):
+		return "本人已经退出、去世，或者有近亲属当选更高的职务"
+	case slices.ContainsFunc(now.Barred, isVoidWoman):
+		return "妇女的当选无效以后，须留出一个妇女名额（" + lawCommittee + "第八条）"
+	}
+	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"
+}
+
+// warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so reserves a seat for one.
+func (k *checker) warnOfQuotaSeat(h *history, field, name string) {
+	if !h.last.isOnlyWomanInHigherOffice(name) {
+		return
+	}
+	for _, o := range h.last.Result.Offices {
+		if o.Office != rules.Member || o.Open > 0 {
+			continue
+		}
+		votes := findOfficeCount(h.last.Sheet, o.Office)
+		last := slices.MinFunc(o.Elected, func(a, b string) int { return int(findVotesFor(votes, a) - findVotesFor(votes, b)) })
+		k.Warn("election.woman", field, "%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
+			name, lawCommittee, last)
+	}
+}
+
+// isOnlyWomanInHigherOffice reports whether a person is the only woman on the committee, and its chair or a vice-chair.
+func (c *tally) isOnlyWomanInHigherOffice(name string) bool {
+	if c == nil {
+		return false
+	}
+	women := slices.DeleteFunc(slices.Clone(c.Result.Seated), func(s rules.Seated) bool { return !hasName(c.Women, s.Name) })
+	return len(women) == 1 && hasName([]string{name}, women[0].Name) && (women[0].Office == rules.Chair || women[0].Office == rules.ViceChair)
+}

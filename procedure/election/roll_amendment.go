@@ -1,0 +1,160 @@
+package election
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// fromRollToPoll are the stages and waits of which one is open between the publication of the roll and the poll.
+var fromRollToPoll = []string{WaitObjections, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name,
+	Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name, Place.Name, Proxies.Name, Meeting.Name,
+	WaitPolling}
+
+// CorrectRoll is the amendment that publishes a change of the voters' roll. For a roll on paper it names who is struck off or added,
+// and the number of voters follows from that. An imported roll is changed on its own page.
+var CorrectRoll = procedure.Stage{Name: electing.CorrectRollStage, Title: "更正选民名单", Segment: "登记", Does: "写明除名、补登或者恢复的人，公布更正",
+	Undated: "有更正才办理，到投票日为止", Basis: legalBasis(lawCommittee+"第十七条", "T"),
+	Seat: organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
+	Editing:  procedure.Editing{Corrects: true, Asks: []string{"struck_voters", "added_voters"}},
+	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明核实的情况，公布更正"),
+	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot},
+		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」"}}
+
+// StruckVoter is a person who is struck off a roll that is kept on paper.
+type StruckVoter struct {
+	Name   string `json:"name"`
+	No     string `json:"no,omitempty"` // the number on the roll
+	Ground string `json:"ground"`       // a key of strikingGrounds
+}
+
+func (v StruckVoter) numberedName() string { return electing.WithRollNumber(v.Name, v.No) }
+
+var strikingGrounds = []struct{ key, label string }{
+	{"died", "去世"}, {"moved", "迁出"}, {"twice", "重复登记"}, {"declined", "本人表示不参加"}, {"ineligible", "不符合登记条件"},
+}
+
+func (v StruckVoter) groundLabel() string {
+	for _, g := range strikingGrounds {
+		if g.key == v.Ground {
+			return g.label
+		}
+	}
+	return ""
+}
+
+func (f Form) struckVoterNames() []string {
+	return procedure.Map(f.StruckVoters, StruckVoter.numberedName)
+}
+
+// correctRoll derives the number of voters: the size of an imported roll, or else the last number with the changes that the form names.
+func (k *checker) correctRoll(ctx context.Context, r Records, h *history) error {
+	imported, err := r.VotersOn(ctx, k.number)
+	if err != nil {
+		return err
+	}
+	f, before := k.form, h.recorded
+	if imported > 0 {
+		if len(except(f.struckVoterNames(), before.struckVoterNames()))+len(except(f.AddedVoters, before.AddedVoters)) > 0 {
+			k.Block("election.voters", "struck_voters", "名单已经导入：请在「选民名单」页除名、补登或者恢复")
+		}
+		k.Fine("election.voters", "", "名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
+		deriveList(k, "struck_voters", before.StruckVoters)
+		deriveList(k, "added_voters", before.AddedVoters)
+		k.derive("voters", imported)
+		return nil
+	}
+	if slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters) {
+		k.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
+	}
+	k.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
+	k.checkNames("added_voters", "补登的人", f.AddedVoters, 0, maxVoters)
+	for i, v := range f.StruckVoters {
+		if v.groundLabel() == "" {
+			k.Block("form.required", rowField("struck_voters", i), "请选择%s除名的原因", v.Name)
+		}
+		if f.Mode == rules.AllVoters && f.isNominee(v.Name, v.No) {
+			k.Doubt("election.struck", rowField("struck_voters", i), "除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
+		}
+	}
+	was := cmp.Or(before.Voters, h.roll.Voters)
+	k.form.Voters = was + f.namedRollChange() - before.namedRollChange()
+	if k.form.Voters < 1 {
+		k.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
+	}
+	k.derive("voters", k.form.Voters)
+	k.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算", was, k.form.Voters)
+	return nil
+}
+
+const maxVoters = 1_000_000
+
+// namedRollChange returns by how many voters the named additions and removals change a roll on paper.
+func (f Form) namedRollChange() int64 { return int64(len(f.AddedVoters) - len(f.StruckVoters)) }
+
+// rollCorrectionBody returns the people whom the last answer to CorrectRoll has struck off, added or restored, and the numbers.
+func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
+	before := s.formBefore(CorrectRoll)
+	list := func(head string, names []string) {
+		if len(names) > 0 {
+			body = blocks.Join(body, blocks.Text(head+"："), blocks.Names(names)) // the public page masks lists of names
+		}
+	}
+	for _, g := range strikingGrounds {
+		struck := slices.DeleteFunc(slices.Clone(f.StruckVoters), func(v StruckVoter) bool {
+			return v.Ground != g.key || slices.Contains(before.StruckVoters, v)
+		})
+		list("因"+g.label+"除名", procedure.Map(struck, StruckVoter.numberedName))
+	}
+	list("恢复登记", except(before.struckVoterNames(), f.struckVoterNames()))
+	list("补登", except(f.AddedVoters, before.AddedVoters))
+	list("补登有误，予以撤销", except(before.AddedVoters, f.AddedVoters))
+	return blocks.Join(body, blocks.Pair("说明", s.LastOpinion(CorrectRoll)), s.rollCorrectionNote())
+}
+
+// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those who are struck off can object.
+func (s State) rollCorrectionNote() blocks.Body {
+	note := "有人被除名的，姓名和原因随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
+	if n := len(s.rollSizes); n > 0 {
+		note = fmt.Sprintf("名单公布时是 %d 人。", s.rollSizes[n-1]) + note
+	}
+	return blocks.Text(note)
+}
+
+// addRollChanges adds to b the people who were struck off a roll on paper, and compares the roll's published size with the counted one.
+func (s State) addRollChanges(b *procedure.Brief, f Form) {
+	table := procedure.BriefTable{
+		Title:   fmt.Sprintf("选民名单公布以后除名 %d 人", len(f.StruckVoters)),
+		Folded:  true,
+		Columns: []procedure.BriefColumn{{Title: "姓名", Main: true}, {Title: "原因"}},
+	}
+	for _, v := range f.StruckVoters {
+		table.AddRow(v.numberedName(), v.groundLabel())
+	}
+	b.AddTable(table)
+	counts := s.Standing()
+	first := slices.IndexFunc(counts, func(c electing.Count) bool { return c.State == rules.ElectionValid && c.Tally != nil })
+	if first < 0 || len(s.rollSizes) == 0 {
+		return
+	}
+	published, counted := s.rollSizes[0], counts[first].Voters
+	if published == counted {
+		b.Findings.Fine("election.voters", "", "按公布的 %d 名选民计票", counted)
+		return
+	}
+	text := fmt.Sprintf("选民名单公布时是 %d 人，计票时是 %d 人。", published, counted)
+	if note := strings.TrimSpace(f.RollNote); note != "" {
+		text += "选举委员会写的原因：" + procedure.FullStop(note)
+	}
+	if t, tested := counts[first].Tally.Result.Turnout(); tested && !t.OK(t.Part, published) {
+		text += fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立：请逐人核实除名的依据，再决定是否备案。", t.Least(published), t.Part)
+	}
+	b.Findings.Warn("election.voters", "", "%s", text)
+}

@@ -1,0 +1,118 @@
+import { App, Button, Input, Modal } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import { errorMessage } from "../../../api/errors";
+import type { Electorate } from "../../../api/types";
+import { Field } from "../../../components/Field";
+import { moment } from "../../../lib/dates";
+import { correctElectorate, useRollWrite } from "./api";
+
+type Struck = NonNullable<Electorate["struck"]>[number];
+
+/** Lists who has been struck off the roll since its publication. Each can be restored until the poll. */
+export function StruckVoters({ number, roll }: { number: string; roll: Electorate }) {
+  const [restoring, setRestoring] = useState<Struck>();
+  const { struck = [], may } = roll;
+  if (struck.length === 0) {
+    return null;
+  }
+  return (
+    <section className="panel" aria-labelledby="struck-title">
+      <div className="row panel-bar">
+        <h2 id="struck-title">公布以后除名的 {struck.length} 人</h2>
+        <Link to={`/elections/${encodeURIComponent(number)}/roll/print?only=struck`}>
+          <Button>打印除名名单</Button>
+        </Link>
+      </div>
+      <div className="table-scroll">
+        <table className="plain-table card-table">
+          <caption className="visually-hidden">除名的人</caption>
+          <thead>
+            <tr>
+              <th scope="col">编号</th>
+              <th scope="col">姓名</th>
+              <th scope="col">小组和住址</th>
+              <th scope="col">原因</th>
+              <th scope="col">经办</th>
+              {may.restore && <th scope="col">更正</th>}
+            </tr>
+          </thead>
+          <tbody>
+            {struck.map((v) => (
+              <tr key={v.key}>
+                <th scope="row" className="num">
+                  {v.no}
+                </th>
+                <td>{v.name}</td>
+                <td>
+                  {v.group} {v.home}
+                </td>
+                <td>{v.why}</td>
+                <td className="muted">
+                  {v.by} · {moment(v.at)}
+                </td>
+                {may.restore && (
+                  <td>
+                    <Button size="small" aria-label={`恢复 ${v.name}`} onClick={() => setRestoring(v)}>
+                      恢复
+                    </Button>
+                  </td>
+                )}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {restoring && <Restore number={number} voter={restoring} onDone={() => setRestoring(undefined)} />}
+    </section>
+  );
+}
+
+function Restore({ number, voter, onDone }: { number: string; voter: Struck; onDone: () => void }) {
+  const { message, modal } = App.useApp();
+  const [why, setWhy] = useState("申诉成立");
+  const save = useRollWrite(number, async () => {
+    const made = await correctElectorate(number, { restore: [voter.key], why: why.trim() });
+    message.success(`已恢复${voter.name}，名单现在有 ${made.voters} 人`);
+    if (made.warnings?.length) {
+      modal.warning({ title: "还须公布更正", content: made.warnings.join(""), okText: "知道了" });
+    }
+    onDone();
+  });
+  return (
+    <Modal
+      open
+      title={`恢复${voter.name}的选民登记`}
+      okText="恢复"
+      cancelText="取消"
+      okButtonProps={{ disabled: !why.trim(), loading: save.isPending }}
+      onCancel={onDone}
+      onOk={() => save.mutate(undefined)}
+    >
+      <Field label="为什么（写进名单的经过）">
+        {(id) => <Input id={id} value={why} maxLength={200} onChange={(e) => setWhy(e.target.value)} />}
+      </Field>
+      {save.error && <p role="alert">{errorMessage(save.error)}</p>}
+    </Modal>
+  );
+}
+
+/** The struck voters as they are posted beside the roll. */
+export function StruckSheet({ struck = [] }: { struck: Electorate["struck"] }) {
+  if (struck.length === 0) {
+    return null;
+  }
+  return (
+    <section className="roll-print-group">
+      <h2>名单公布以后除名（{struck.length} 人）</h2>
+      <p>本人有异议的，请在投票日以前向选举委员会申诉。</p>
+      <ul>
+        {struck.map((v) => (
+          <li key={v.key}>
+            {v.group} <strong>{v.name}</strong> <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>：{v.why}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -103,11 +103,12 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	next := lists.MergeAdmitted(r.Items, current.Items)
+	own := r.OwnItems()
+	next := lists.MergeAdmitted(own, current.Items)
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
-	view := ListReport{Summary: r.Summary, Base: current.Version, Items: len(r.Items), Kept: len(next) - len(r.Items), Notes: []string{},
+	view := ListReport{Summary: r.Summary, Base: current.Version, Items: len(r.Items), Kept: len(next) - len(own), Notes: []string{},
 		Wordless: r.Wordless, Changes: lists.Diff(current.Items, next)}
 	for _, n := range r.Notes {
 		view.Notes = append(view.Notes, n.String())
@@ -139,7 +140,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	if err := s.Lists.SaveTableAnswers(ctx, in.District, r.Remembered(), access.From(ctx).Actor().Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
-	return s.publishList(ctx, current, why, r.Items)
+	return s.publishList(ctx, current, why, r.OwnItems())
 }
 
 // publishList stores the list version after current: the items in own, plus those that cases admitted. why is the reason for the

@@ -95,7 +95,7 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n", w.Title, strings.Join(w.Keywords, "、"))
 		}
 	}
-	next := lists.MergeAdmitted(report.Items, current.Items)
+	next := lists.MergeAdmitted(report.OwnItems(), current.Items)
 	changes := lists.Diff(current.Items, next)
 	fmt.Fprintf(out, "与现行清单（%s）相比有 %d 处差别：\n", cmp.Or(current.Version, "还没有清单"), len(changes))
 	for _, ch := range changes {

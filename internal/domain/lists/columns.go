@@ -51,6 +51,8 @@ var columns = func() []column {
 	}
 }()
 
+var kinds = []string{"duty", "assist", "negative"}
+
 var kindTitles = map[string]string{"duty": "职责", "assist": "协助", "negative": "负面"}
 
 // kindWords are the ways in which offices name the three lists. A text is one of them as a whole or not at all: 不属于社区职责 is no duty.

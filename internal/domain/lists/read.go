@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -26,8 +27,19 @@ const (
 // Report is the result of parsing a file. Parsing stores nothing. A list is imported completely or not at all.
 type Report struct {
 	table.Summary
-	Items    []procedure.ListItem
+	Items    []procedure.ListItem // of the file
 	Wordless []Wordless
+
+	others []procedure.ListItem // of the list in force, which stay because the file has nothing of their kind
+}
+
+// OwnItems returns what the office's own items are after the import: those of the file, and those that it leaves alone.
+func (r Report) OwnItems() []procedure.ListItem {
+	items := slices.Concat(r.Items, r.others)
+	if len(r.others) > 0 {
+		slices.SortStableFunc(items, func(a, b procedure.ListItem) int { return slices.Index(kinds, a.Kind) - slices.Index(kinds, b.Kind) })
+	}
+	return items
 }
 
 // Wordless is an item for which neither the file nor the list in force has keywords. The import asks for them, and goes on without an
@@ -77,9 +89,8 @@ func Read(name string, content []byte, current []procedure.ListItem, answers map
 	if len(r.report.Items) > maxItems {
 		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。", maxItems, len(r.report.Items))
 	}
-	if r.numberItems() {
-		t.Note("", 0, "序号有重复，已重新编号")
-	}
+	r.askAboutOtherKinds()
+	r.numberItems()
 	r.report.Summary = t.Summary()
 	return r.report, nil
 }
@@ -174,21 +185,70 @@ func checkKeywords(words []string) string {
 
 func sameKindAndTitle(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
-// numberItems gives each unnumbered item its number in the current list, or else a free one. If the file repeats a number (three
-// lists often each begin with 1), it first discards all of the file's numbers, and returns true.
-func (r *reader) numberItems() (again bool) {
-	items, used := r.report.Items, map[string]bool{}
-	again = slices.ContainsFunc(items, func(i procedure.ListItem) bool {
-		twice := i.No != "" && used[i.No]
-		used[i.No] = true
-		return twice
-	})
-	if again {
+// byKindAnswer is the key in the answers with which a client, such as the console, says yes to importing the three lists one by one.
+const byKindAnswer = "by_kind"
+
+// askAboutOtherKinds decides what becomes of the kinds that the list in force has and the file lacks. Unless the user says otherwise, a
+// file is the whole list, except one of a single kind that comes with byKindAnswer.
+func (r *reader) askAboutOtherKinds() {
+	const keep, remove = "keep", "remove"
+	var brought, lacking []string
+	for _, item := range r.report.Items {
+		brought = record.AppendOnce(brought, item.Kind)
+	}
+	others := slices.DeleteFunc(WithoutAdmitted(r.current), func(i procedure.ListItem) bool { return slices.Contains(brought, i.Kind) })
+	if len(brought) == 0 || len(others) == 0 {
+		return
+	}
+	for _, item := range others {
+		lacking = record.AppendOnce(lacking, kindTitles[item.Kind])
+	}
+	q := table.Question{Column: columns[kindColumn].head, About: "other kinds", Default: remove,
+		Text:    fmt.Sprintf("表里没有%s事项。现行清单里的这 %d 项怎么办？", strings.Join(lacking, "、"), len(others)),
+		Choices: []table.Choice{{Value: keep, Label: "照旧保留"}, {Value: remove, Label: "都移出"}}}
+	if len(brought) == 1 && r.answers[byKindAnswer] == "yes" {
+		q.Default = keep
+	}
+	if answer, _ := r.table.Ask(q); answer == keep {
+		r.report.others = others
+	}
+}
+
+// whyNumbersUnusable says why the file's numbers cannot be those of the list, or returns "". They cannot if one is repeated (three lists
+// often each begin with 1), or if they only count the file's rows: then they name other items than the list in force does.
+func (r *reader) whyNumbersUnusable() string {
+	used, same, different := map[string]bool{}, 0, 0
+	for _, item := range r.report.Items {
+		hasNumber := func(c procedure.ListItem) bool { return c.No == item.No }
+		switch at := slices.IndexFunc(r.current, hasNumber); {
+		case item.No == "":
+		case used[item.No]:
+			return "序号有重复，已重新编号"
+		case at < 0:
+		case r.current[at].Title == item.Title:
+			same++
+		default:
+			different++
+		}
+		used[item.No] = true
+	}
+	if different > max(same, 1) || slices.ContainsFunc(r.report.others, func(c procedure.ListItem) bool { return used[c.No] }) {
+		return "表里的序号和现行清单对不上，已按事项的名称对照"
+	}
+	return ""
+}
+
+// numberItems gives each unnumbered item its number in the current list, or else a free one. It first discards the file's numbers,
+// with a note, if they are unusable.
+func (r *reader) numberItems() {
+	items := r.report.Items
+	if why := r.whyNumbersUnusable(); why != "" {
+		r.table.Note("", 0, "%s", why)
 		for i := range items {
 			items[i].No = ""
 		}
 	}
-	used = map[string]bool{}
+	used := map[string]bool{}
 	for _, i := range items {
 		used[i.No] = true
 	}
@@ -207,5 +267,4 @@ func (r *reader) numberItems() (again bool) {
 			}
 		}
 	}
-	return again
 }

@@ -167,3 +167,30 @@ func TestMarksInAList(t *testing.T) {
 	require.Len(t, r.Bad, 1)
 	require.Contains(t, r.Bad[0].Why, "看不见")
 }
+
+func TestAFileOfOneKindIsMatchedByNameAndLeavesTheOthers(t *testing.T) {
+	t.Parallel()
+	current := read(t, "a.csv", "序号,事项,类别\n1,居务公开,职责\n2,居民协商,职责\n3,下载率指标,负面\n4,拆除违建,负面\n").Items
+	changes := func(rows string, answers map[string]string) (r Report, ops []string) {
+		r, err := Read("a.csv", []byte("序号,事项,类别\n"+rows), current, answers)
+		require.NoError(t, err)
+		require.Empty(t, r.Questions)
+		for _, c := range Diff(current, r.OwnItems()) {
+			ops = append(ops, c.Op+c.No)
+		}
+		return r, ops
+	}
+	const negatives = "1,亲属关系证明,负面\n2,拆除违建,负面\n"
+	r, ops := changes(negatives, nil)
+	require.Equal(t, []string{"add5", "remove1", "remove2", "remove3"}, ops, "a released client replaces the whole list")
+	keep := map[string]string{r.Assumed[0].ID: "keep"}
+	byKind := map[string]string{byKindAnswer: "yes"}
+	for _, answers := range []map[string]string{keep, byKind} {
+		_, ops = changes(negatives, answers)
+		require.Equal(t, []string{"add5", "remove3"}, ops)
+	}
+	_, ops = changes("1,调解纠纷,职责\n2,居务公开,职责\n", byKind)
+	require.Equal(t, []string{"add5", "remove2"}, ops)
+	_, ops = changes("1,居务公开,职责\n2,议事协商,职责\n", byKind)
+	require.Equal(t, []string{"change2"}, ops, "an item is renamed under its number")
+}

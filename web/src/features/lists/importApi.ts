@@ -6,13 +6,16 @@ import { withBase } from "../../lib/base";
 
 export const tableUrl = (district: string) => withBase(`/api/v1/lists/${encodeURIComponent(district)}/table`);
 
+/** With `by_kind`, a file that has only one of the three lists leaves the other two alone. */
+const encode = (answers: Answers) => JSON.stringify({ ...answers, by_kind: "yes" });
+
 /** Reads a file as a list and compares it with the one in force. Nothing is stored. */
 export function checkList(district: string, file: File, answers: Answers): Promise<ListReport> {
   return data(
     api.POST("/api/v1/lists/{district}/check", {
       params: { path: { district } },
       body: { file } as never,
-      bodySerializer: () => formOf({ file, answers: JSON.stringify(answers) }),
+      bodySerializer: () => formOf({ file, answers: encode(answers) }),
     }),
   );
 }
@@ -30,7 +33,7 @@ export function importList(district: string, v: ListImport, header: ReturnType<t
       params: { path: { district }, header },
       body: { file: v.file } as never,
       bodySerializer: () =>
-        formOf({ file: v.file, accept: "true", base: v.base, why: v.why, answers: JSON.stringify(v.answers) }),
+        formOf({ file: v.file, accept: "true", base: v.base, why: v.why, answers: encode(v.answers) }),
     }),
   );
 }

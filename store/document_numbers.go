@@ -21,7 +21,7 @@ const documentCounter = "document:"
 
 // NumberDocument returns a document's number (发文字号). At the first call for it, it takes the next number of the series.
 func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error) {
-	number, err := s.readDocumentNumber(ctx, id)
+	number, err := s.DocumentNumber(ctx, id)
 	if err != nil || number != "" {
 		return number, err
 	}
@@ -35,13 +35,13 @@ func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series
 		return db.RequireChange(made, "number a document of "+id.Case, errAlreadyAllocated)
 	})
 	if errors.Is(err, errAlreadyAllocated) { // another request was faster, and the counter is rolled back
-		return s.readDocumentNumber(ctx, id)
+		return s.DocumentNumber(ctx, id)
 	}
 	return number, err
 }
 
-// readDocumentNumber returns the number that a document has taken, or "".
-func (s *Store) readDocumentNumber(ctx context.Context, id document.Identity) (number string, err error) {
+// DocumentNumber returns the number that a document has taken, or "".
+func (s *Store) DocumentNumber(ctx context.Context, id document.Identity) (number string, err error) {
 	result := s.db.Read(ctx).Raw("SELECT number FROM document_numbers WHERE case_number = ? AND kind = ? AND document = ?",
 		id.Case, id.Kind, id.ID).Scan(&number)
 	return number, db.ErrorOf(result, "read the number of a document of "+id.Case)

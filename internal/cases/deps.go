@@ -139,6 +139,8 @@ type Templates interface {
 type Serials interface {
 	// NumberDocument returns a document's number. At the first call for it, it takes the next number of the series.
 	NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error)
+	// DocumentNumber returns the number that a document has taken, or "".
+	DocumentNumber(ctx context.Context, id document.Identity) (string, error)
 }
 
 // Definitions reads published definitions.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -11,6 +13,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/noticedoc"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 )
 
 // scopedContext returns a context whose principal has only the posts that see the case. Routes that name several cases need it.
@@ -24,7 +27,11 @@ type printer struct {
 	service *Service
 	kind    document.Kind
 	current bool
-	opened  map[document.TemplateVersion]*document.Template
+	// delivers means that the documents go to their addressee, so they are numbered whoever the user is.
+	delivers bool
+	// filer is the unit of a notice's case, if the user sees that case.
+	filer  string
+	opened map[document.TemplateVersion]*document.Template
 }
 
 // newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at each document's date.
@@ -61,7 +68,8 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	return nil
 }
 
-// buildHead returns the common placeholders of a document. The document takes a number only if its template t prints one.
+// buildHead returns the common placeholders of a document. The document takes a number only if its template t prints one, and if it
+// is printed by or for one of its parties. Other readers see the number that it has, or a gap.
 func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.Case, d document.Document[any], data any) (document.Head, error) {
 	head := document.Head{Number: c.Number, Day: d.At}
 	if !t.NamesIssuer() {
@@ -79,11 +87,25 @@ func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.
 	head.Issuer = cmp.Or(head.Issuer, units[cmp.Or(c.Unit, c.District)].NameAt(d.At))
 	mark, numbered := t.SerialMark(head.Issuer)
 	series := document.Series{District: c.District, Mark: mark, Year: calendar.DateOf(d.At).Year}
-	head.Serial = series.Format(0)
-	if numbered && !d.Draft {
-		head.Serial, err = p.service.Serials.NumberDocument(ctx, document.Identity{Case: c.Number, Kind: p.kind.Key, ID: d.ID}, series)
+	id := document.Identity{Case: c.Number, Kind: p.kind.Key, ID: d.ID}
+	switch {
+	case !numbered || d.Draft:
+	case p.delivers || worksForIssuerOrFiler(access.From(ctx), head.Issuer, cmp.Or(c.Unit, p.filer), d.At):
+		head.Serial, err = p.service.Serials.NumberDocument(ctx, id, series)
+	default:
+		head.Serial, err = p.service.Serials.DocumentNumber(ctx, id)
 	}
+	head.Serial = cmp.Or(head.Serial, series.Format(0))
 	return head, err
+}
+
+// worksForIssuerOrFiler reports whether who has a working post in the unit filer, or in one that issuer names as it was called at a time.
+func worksForIssuerOrFiler(who *access.Principal, issuer, filer string, at time.Time) bool {
+	return who != nil && slices.ContainsFunc(who.Usable(), func(post record.Post) bool {
+		unit := who.Units()[post.Unit]
+		isParty := post.Unit == filer || unit.Code != "" && strings.Contains(issuer, unit.NameAt(at))
+		return isParty && !post.Role.IsReadOnly() && !slices.Contains(procedure.SeparatedRoles(), post.Role)
+	})
 }
 
 func (s *Service) openTemplate(ctx context.Context, k document.Kind, version document.TemplateVersion) (*document.Template, error) {
@@ -128,12 +150,21 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
 	d := document.Document[any]{ID: noticedoc.DocumentID(n), At: n.From, Draft: n.ID == "", Data: func(context.Context) (any, error) { return sheet, nil }}
-	return &p.File, p.addDocument(ctx, record.Case{Number: n.Case, District: n.District}, d)
+	c := record.Case{Number: n.Case, District: n.District}
+	if who := access.From(ctx); who != nil && n.Case != "" {
+		seen, err := s.Reader.Case(ctx, who.Scope, n.Case)
+		if err != nil && !procedure.IsNotFound(err) {
+			return nil, err
+		}
+		p.filer = seen.Unit
+	}
+	return &p.File, p.addDocument(ctx, c, d)
 }
 
 // FillIssued renders a document that a module issues to a person outside the console. It checks no permission: the module must.
 func (s *Service) FillIssued(ctx context.Context, k document.Kind, c record.Case, d document.Document[any]) (*document.File, error) {
 	p := s.newPrinter(k, false)
 	p.Title = c.Number + " " + d.Title
+	p.delivers = true
 	return &p.File, p.addDocument(ctx, c, d)
 }

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"strconv"
+	"strings"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
@@ -14,12 +15,14 @@ import (
 var receiptTemplate string
 
 const receiptRedHead = `# [after=29] 拒绝回执
+[left] {{#主送机关}}{{主送机关}}：{{/主送机关}}
 [indent] {{正文}}
 [indent] {{#说明}}说明：{{说明}}{{/说明}}
 [indent] 本回执编号{{回执编号}}，由{{社区}}{{经办人}}经办。`
 
 type receipt struct {
 	No        string `doc:"回执编号,required" help:"回执的编号"`
+	To        string `doc:"主送机关" help:"布置这项工作的单位"`
 	Text      string `doc:"正文,required" help:"拒绝的是什么工作，依据是什么"`
 	Remark    string `doc:"说明" help:"社区填写的说明"`
 	Community string `doc:"社区,required" help:"出具回执的社区"`
@@ -35,7 +38,7 @@ func (r receipt) IssuerName() string { return r.Community + "居民委员会" }
 func Receipt() document.Kind {
 	return document.Define(document.Spec[receipt]{
 		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, RedHeadText: receiptRedHead, OnePage: true, List: listReceipts,
-		Sample: receipt{No: "XW-JJ-2026-001", Text: "“商户扫码率”属于负面清单第20项，本社区不予承担。", Remark: "已电话告知。", Community: "示例社区", Clerk: "丁一", Seq: 2},
+		Sample: receipt{No: "XW-JJ-2026-001", To: "区统计局", Text: "“商户扫码率”属于负面清单第20项，本社区不予承担。", Remark: "已电话告知。", Community: "示例社区", Clerk: "丁一", Seq: 2},
 	})
 }
 
@@ -47,12 +50,14 @@ func listReceipts(_ context.Context, c document.Case) (all []document.Document[r
 		}
 		all = append(all[:0], document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {
 			var issued procedure.Issued
-			var form struct{ Remark string }
+			var form struct{ Department, Remark string }
 			err := json.Unmarshal(e.Data, &issued)
 			if err == nil {
 				err = json.Unmarshal(c.Form, &form)
 			}
-			return receipt{No: issued.Receipt, Text: issued.Text, Remark: form.Remark, Community: c.UnitName(c.Unit, e.At), Clerk: c.InitiatorName, Seq: e.Seq, Hash: e.Hash}, err
+			text := strings.ReplaceAll(issued.Text, "） ", "）") // the space after a day helps only on a screen
+			return receipt{No: issued.Receipt, To: c.UnitName(form.Department, e.At), Text: text, Remark: form.Remark,
+				Community: c.UnitName(c.Unit, e.At), Clerk: c.InitiatorName, Seq: e.Seq, Hash: e.Hash}, err
 		}})
 	}
 	return all, nil

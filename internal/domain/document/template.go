@@ -28,6 +28,7 @@ type Template struct {
 	laterLimits []string
 	filler      *fill.Template
 	onePage     bool
+	official    bool // it prints a 发文字号
 }
 
 // NamesIssuer reports whether the template needs Head.Issuer, Head.Signer or Head.Serial.
@@ -99,8 +100,8 @@ func (k Kind) Open(content []byte) (*Template, error) {
 		return nil, err
 	}
 	// Smaller text would move against shapes that stand on the page, and an official document has the sizes of its standard.
-	_, official := t.SerialMark("")
-	t.onePage = k.OnePage && len(file.Sections) == 1 && len(t.Limits) == 0 && !official
+	_, t.official = t.SerialMark("")
+	t.onePage = k.OnePage && len(file.Sections) == 1 && len(t.Limits) == 0 && !t.official
 	return t, nil
 }
 
@@ -140,6 +141,10 @@ func (f *File) Add(t *Template, head Head, data any) {
 	filled := t.filler.Fill(head, data)
 	if t.onePage {
 		filled.Sections[0] = filled.Sections[0].Fit()
+	}
+	if t.official { // the signature stands in a table, and its page must have text (GB/T 9704-2012, 7.3.5.5)
+		last := len(filled.Sections) - 1
+		filled.Sections[last] = filled.Sections[last].KeepTextWithTables()
 	}
 	limits := t.Limits
 	if len(f.file.Sections) > 0 {

@@ -32,11 +32,15 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 	source.Applicant = m.Case.UnitName
 	source.Entered = procedure.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
 	matter, err := intake.Matter(ctx, source)
-	loadFacts := s.extension(m.proc).MatterFacts
-	if err != nil || loadFacts == nil {
+	if err != nil {
 		return matter, err
 	}
-	first, err := loadFacts(ctx, m.Case)
+	first, err := s.loadAdditions(ctx, m)
+	if loadFacts := s.extension(m.proc).MatterFacts; err == nil && loadFacts != nil {
+		var own []procedure.MatterFact
+		own, err = loadFacts(ctx, m.Case)
+		first = append(first, own...)
+	}
 	matter.Facts = slices.Insert(matter.Facts, 0, first...)
 	matter.Facts = matter.Facts[:min(len(matter.Facts), procedure.MaxMatterFacts)]
 	return matter, err

@@ -71,6 +71,40 @@ func (m Loaded) addRemarkAction() Action {
 	return o
 }
 
+// loadAdditions returns, as one fact, what the service account that filed a case has added to it since, or nothing.
+func (s *Service) loadAdditions(ctx context.Context, m Loaded) ([]procedure.MatterFact, error) {
+	const longest = 300
+	if m.Case.InitiatorRole != procedure.Service {
+		return nil, nil
+	}
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	var notes []string
+	for _, e := range events {
+		if e.Type != procedure.CaseCopied || e.Actor.Role != procedure.Service {
+			continue
+		}
+		if e, err = redactEvent(e, hidden); err != nil {
+			return nil, err
+		}
+		notes = append(notes, e.Note)
+	}
+	text := strings.Join(notes, "；")
+	if text == "" {
+		return nil, nil
+	}
+	if runes := []rune(text); len(runes) > longest {
+		text = string(runes[:longest]) + "……（全文见「流程和经过」）"
+	}
+	return []procedure.MatterFact{{Title: "补充", Text: text}}, nil
+}
+
 // checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases, within its scopes.
 // People always pass.
 func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {

@@ -142,7 +142,8 @@ func (d *Definition) layoutHints() map[string]any {
 		if len(f.When) > 0 {
 			when[f.Name] = d.askingConditions(f)
 		}
-		if f.Name == d.Triage { // the server ticks it, so it is shown only once it is ticked
+		if f.Name == d.Triage { // the server ticks it, and it says nothing to those who handle the case
+			widgets[f.Name] = procedure.WidgetHidden
 			when[f.Name] = map[string]any{f.Name: true}
 		}
 		if f.isMandatory() && (!f.isAlwaysAsked() || slices.Contains(d.TriagedFields(), f.Name)) {

@@ -75,6 +75,7 @@ func TestAHotlineUrgesAndAddsToItsOwnOrders(t *testing.T) {
 		send(Object{"action": "copy", "opinion": "5 号楼也是"}).Must()
 		require.Equal(t, community, EventsOf[procedure.Copied](c, procedure.CaseCopied)[0].Value.To.Unit)
 		require.Contains(t, string(worker.Get("/cases/"+c.Number+"/events").Body), "5 号楼也是")
+		require.Contains(t, string(worker.Get("/cases/"+c.Number).Body), `{"title":"补充","text":"5 号楼也是"}`)
 
 		act(worker, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "solved", "opinion": "已修好"}).Must()
 		act(only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline), c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "satisfied"}).Must()

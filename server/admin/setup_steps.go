@@ -60,7 +60,30 @@ func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup)
 	case len(vacant) > 0:
 		step.Text += strings.Join(vacant, "、") + "有空缺。"
 	}
+	if setup.Uses("admission") {
+		step.Text += describeDepartmentsWithoutClerk(roster)
+	}
 	return step
+}
+
+// describeDepartmentsWithoutClerk names the departments in which nobody can file, or returns "". They need not have anybody.
+func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
+	const named = 5
+	var names []string
+	for _, u := range roster.Units(procedure.Department) {
+		isClerk := func(p record.Post) bool { return p.Unit == u.Code && p.Role == procedure.DepartmentClerk }
+		if !slices.ContainsFunc(roster.Posts(), isClerk) {
+			names = append(names, u.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	list := strings.Join(names[:min(len(names), named)], "、")
+	if len(names) > named {
+		list += fmt.Sprintf("等 %d 个部门", len(names))
+	}
+	return list + "还没有部门经办人，要申请准入时再到「账号与岗位」里任命。"
 }
 
 // rulesStep is done once the district has rules of its own or has accepted the defaults, unless this year's holidays are missing.
@@ -77,11 +100,14 @@ func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
 	return step
 }
 
-// peopleStep is done once somebody who works on cases has a password of their own. Until then it names who can file the first case of
-// catalog.
+// peopleStep is done once somebody who works on cases has a password of their own. An administrator counts only if nobody else waits
+// for one. Until then it names who can file the first case of catalog.
 func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) SetupStep {
 	step := SetupStep{Key: "people", Title: "通知大家登录", Text: "把网址、账号和初始密码交给本人。"}
-	step.Done = slices.ContainsFunc(users, func(u record.User) bool { return !u.PasswordGiven && worksOnCases(u) })
+	step.Done = slices.ContainsFunc(users, func(u record.User) bool {
+		administers := slices.ContainsFunc(u.Posts, access.InRole(procedure.Admin))
+		return !u.PasswordGiven && worksOnCases(u) && (!administers || len(v.Unclaimed) == 0)
+	})
 	switch {
 	case step.Done && len(v.Unclaimed) > 0:
 		step.Text = fmt.Sprintf("已经有人登录，还有 %d 人没有改掉初始密码。", len(v.Unclaimed))

@@ -29,7 +29,7 @@ type Proxy struct {
 	Except string
 }
 
-var errMalformed = errors.New("GONGZHI_PROXY 应写作 http://主机:端口 或者 socks5://主机:端口；要登录的写作 http://账号:口令@主机:端口，口令里的 @ / # ? % 要转义，如 @ 写作 %40")
+var errMalformed = errors.New("GONGZHI_PROXY 应写作 http://主机:端口 或者 socks5://主机:端口；要登录的在主机前面加上“账号:口令@”，口令里的 @ / # ? % 要转义，如 @ 写作 %40")
 
 // Check returns an error if the proxy's URL is set and malformed. The error does not quote it.
 func (p Proxy) Check() error {

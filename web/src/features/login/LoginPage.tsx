@@ -95,7 +95,7 @@ export function LoginPage() {
         )}
         {founding.data?.open && (
           <p className="login-expired" role="status">
-            本系统还没有账号。请先<a href={withBase("/start")}>建立本区和第一个管理员</a>。
+            本系统还没有账号。请先打开程序启动时印出的网址，<a href={withBase("/start")}>建立本区和第一个管理员</a>。
           </p>
         )}
         <WorkplaceEntry next={next} />

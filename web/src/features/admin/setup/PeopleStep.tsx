@@ -81,7 +81,7 @@ function Notices({ setup, address }: { setup: Setup; address: string }) {
         />
         <Popconfirm
           title={`给这 ${count} 人新的初始密码？`}
-          description="以前发给他们的随之作废。"
+          description="如果以前给过他们初始密码，旧的随之作废。"
           okText="生成"
           onConfirm={() => issue.mutate()}
         >

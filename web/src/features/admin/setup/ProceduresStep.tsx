@@ -23,8 +23,8 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
   const inUse = (change.isPending && change.variables.in_use) || saved;
   const staffed = setup.steps[0]?.done;
   const builtIn = usePostTypes().data?.built_in ?? [];
-  const vacancies = staffed ? vacanciesOf(setup, builtIn) : [];
   const [chosen, setChosen] = useState<Record<string, Person | undefined>>({});
+  const vacancies = staffed ? vacanciesOf(setup, builtIn, chosen) : [];
   const appointments = vacancies
     .flatMap((vacancy) => vacancy.seats)
     .flatMap((seat) => {

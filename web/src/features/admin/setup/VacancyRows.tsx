@@ -14,7 +14,7 @@ interface Props {
   onChoose: (seat: Seat, person: Person | undefined) => void;
 }
 
-/** One row for each place of a vacant post. More than three are folded into one line. */
+/** One row for each place of a vacant post. More than three units are folded into one line. */
 export function VacancyRows({ district, vacancy: { name, hint, seats }, chosen, onChoose }: Props) {
   const rows = seats.map((seat) => (
     <div key={seat.key} className="setup-row">
@@ -29,7 +29,7 @@ export function VacancyRows({ district, vacancy: { name, hint, seats }, chosen, 
       <span className="muted">{seat.unit?.name ?? hint}</span>
     </div>
   ));
-  return seats.length > 3 ? (
+  return seats.filter((seat) => seat.unit).length > 3 ? (
     <Fold title={name} summary={hint}>
       {rows}
     </Fold>

@@ -21,3 +21,9 @@ it("asks for each unit that lacks a post, and for the officers last", () => {
   const seats = vacanciesOf({ posts, vacant_officers: ["operator", "auditor"] }, []).flatMap((v) => v.seats);
   expect(seats.map((s) => s.key)).toEqual(["street.office A", "street.office B", "supervision", "operator", "auditor"]);
 });
+
+it("offers a further place in the joint review after each choice", () => {
+  const setup = { posts: [need("admission.member")], vacant_officers: [] };
+  const seats = vacanciesOf(setup, [], { "admission.member": "wang" }).flatMap((v) => v.seats);
+  expect(seats.map((s) => s.key)).toEqual(["admission.member", "admission.member 1"]);
+});

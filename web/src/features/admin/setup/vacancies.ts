@@ -15,14 +15,28 @@ export interface Vacancy {
   seats: Seat[];
 }
 
+const jointReviewer = "admission.member";
+
 /**
  * Lists the vacant posts in the order in which they are filled. Operator and auditor come last: once both are appointed, some of the
- * others need a second person's approval.
+ * others need a second person's approval. The joint review has one more place than have been `chosen`, by the key of the seat.
  */
-export function vacanciesOf(setup: Pick<Setup, "posts" | "vacant_officers">, builtIn: BuiltInPost[]): Vacancy[] {
+export function vacanciesOf(
+  setup: Pick<Setup, "posts" | "vacant_officers">,
+  builtIn: BuiltInPost[],
+  chosen: Record<string, unknown> = {},
+): Vacancy[] {
   const forDistrict = (role: string, name?: string): Vacancy => {
     const post = builtIn.find((p) => p.role === role);
-    return { name: name ?? post?.name ?? "", hint: post?.does ?? "", seats: [{ key: role, role }] };
+    const seats = [{ key: role, role }];
+    let hint = post?.does ?? "";
+    if (role === jointReviewer) {
+      hint = "参加联审的部门各选一位";
+      while (`${seats.at(-1)?.key}` in chosen) {
+        seats.push({ key: `${role} ${seats.length}`, role });
+      }
+    }
+    return { name: name ?? post?.name ?? "", hint, seats };
   };
   const needed = setup.posts
     .filter(({ filled, later, role }) => !filled && !later && !setup.vacant_officers.includes(role))

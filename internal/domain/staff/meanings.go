@@ -60,24 +60,34 @@ var (
 	districtLeader = whole(`区?(政府)?(常务)?副?[区县]长|[区县]委(副?书记|常委)|[区县]领导`)
 	unitLeader     = regexp.MustCompile(`(书记|主任|局长|部长|镇长|乡长|领导)$`)
 	clerk          = regexp.MustCompile(`副主任|副书记|工作者|工作人员|社工|干事|专干|科员|办事员|文书|委员|科长|股长|所长|助理`)
+	// caseworker matches the titles of those who handle a department's business.
+	caseworker = regexp.MustCompile(`(工作人员|干事|专干|科员|办事员|科长|股长)$`)
 	// notHeld matches the title of a former or a future holder.
 	notHeld = regexp.MustCompile(`^[原前]|退休|[离卸曾拟]任|免职|[上往历]届|候选`)
 )
 
-// guessDuty returns the duty of a new custom post for a folded title that names no built-in post. Such a post never decides a case: it
-// only reads, only drafts, or has no duty ("").
+// guessDuty returns the duty of a new custom post for a folded title that names no built-in post. Such a post never decides a case and
+// never reads the whole district: it reads its unit's cases, drafts, files for its department, or has no duty ("").
 func guessDuty(title string, level procedure.Level) procedure.Role {
 	switch {
-	case notHeld.MatchString(title):
+	case notHeld.MatchString(title), districtLeader.MatchString(title):
 		return ""
-	case level != procedure.Community && districtLeader.MatchString(title):
-		return procedure.DistrictReader
-	case level != procedure.Community && unitLeader.MatchString(title):
+	case (level == procedure.Department || level == procedure.Street) && unitLeader.MatchString(title):
 		return procedure.UnitReader
+	case level == procedure.Department && caseworker.MatchString(title):
+		return procedure.DepartmentClerk
 	case clerk.MatchString(title):
 		return procedure.Assistant
 	}
 	return ""
+}
+
+// isJobTitle reports whether a heading is the title of a unit's own officer. 分管领导 names somebody of another unit.
+func isJobTitle(heading string) bool {
+	title := identity.FoldName(heading)
+	_, isBuiltIn := findBuiltInRole(title)
+	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(title) })
+	return isBuiltIn || isSynonym || !strings.HasSuffix(title, "领导") && (unitLeader.MatchString(title) || clerk.MatchString(title))
 }
 
 var (

@@ -114,8 +114,8 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 		require.Equal(t, map[procedure.Level]int{procedure.Department: 6, procedure.Street: 3, procedure.Community: 30}, units, name)
 		require.Len(t, r.Users, 144, name)
 		require.Empty(t, r.Misplaced, name)
-		require.Equal(t, map[string]int{"部门负责人": 4, "部门经办人": 2, "准入办": 1, "联审成员": 4, "区政府办": 1, "督查": 1, "全区查阅": 1,
-			"本单位查阅": 3, "街道负责人": 3, "街道社区办": 3, "社区党组织书记": 29, "社区主任": 29, "居务监督委员会主任": 30, "业委会主任": 1, "网格员": 29, "代拟": 19,
+		require.Equal(t, map[string]int{"部门负责人": 4, "部门经办人": 3, "准入办": 1, "联审成员": 4, "区政府办": 1, "督查": 1, "工作人员": 1,
+			"本单位查阅": 3, "街道负责人": 3, "街道社区办": 3, "社区党组织书记": 29, "社区主任": 29, "居务监督委员会主任": 30, "业委会主任": 1, "网格员": 29, "代拟": 18,
 		}, roles, name)
 	}
 	r, posts := importFile(t, newDistrict("青岚区"), "staff-as-written.xlsx")
@@ -125,7 +125,7 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 	require.Equal(t, []string{"QL-B01", "QL-01", "QL-01-01"}, []string{r.Units[0].Code, r.Units[6].Code, r.Units[7].Code})
 }
 
-func TestThePreviewShowsEachPostAndMarksTheGuessedOnes(t *testing.T) {
+func TestThePreviewShowsEachPostAndOffersToChangeAGuess(t *testing.T) {
 	t.Parallel()
 	r, _ := importFile(t, newDistrict("青岚区"), "staff-as-written.xlsx")
 	var got []string
@@ -133,7 +133,7 @@ func TestThePreviewShowsEachPostAndMarksTheGuessedOnes(t *testing.T) {
 		got = append(got, fmt.Sprint(row.State, row.Result))
 	}
 	require.Len(t, r.Grid.Sheets[1].Rows[52].Questions, 1, "a guessed post can be changed in its row")
-	require.Equal(t, []string{"left[空缺，不建账号]", "doubt[副主任（代拟） 新账号 zengzhiqiang]", "good[居务监督委员会主任 新账号 xuyuzhen]",
+	require.Equal(t, []string{"left[空缺，不建账号]", "good[副主任（代拟） 新账号 zengzhiqiang]", "good[居务监督委员会主任 新账号 xuyuzhen]",
 		"good[网格员 新账号 xutingting]", "good[社区党组织书记 社区主任 新账号 linhaiyan]"}, got)
 }
 
@@ -171,7 +171,7 @@ func TestUnitsAsOfficesWriteThem(t *testing.T) {
 		"two columns":     "乡镇（街道）,村（社区）,姓名,职务|东湖街道,,陈一,主任|东湖街道,新华社区,林二,主任|东湖街道,新华社区,周三,网格员|石门镇,镇机关,吴四,镇长|石门镇,新华社区,何五,主任",
 		"written once":    "街道,社区,姓名,职务|东湖街道,,陈一,办事处主任|,新华社区,林二,主任|,,周三,网格员|石门镇,,吴四,镇长|,新华社区,何五,主任",
 		"short names":     "街道,社区,姓名,职务|东湖,机关,陈一,主任|东湖,新华,林二,主任|东湖,新华,周三,网格员|石门镇,机关,吴四,镇长|石门镇,新华,何五,主任",
-		"street and unit": "街道,单位,姓名,职务|东湖街道,办事处,陈一,主任|东湖街道,新华,林二,主任|东湖街道,新华社区工作站,周三,网格员|石门镇,石门镇,吴四,镇长|石门镇,新华,何五,主任",
+		"street and unit": "街道,单位,姓名,职务|东湖街道,办事处,陈一,主任|东湖街道,新华,林二,主任|东湖街道,新华社区工作站,周三,网格员|石门镇,镇政府,吴四,镇长|石门镇,新华,何五,主任",
 		"paths": "部门,姓名,职务|青岚区/东湖街道,陈一,主任|政务通/青岚区/街道社区/东湖街道/新华社区,林二,主任|东湖街道-新华社区-第一网格,周三,网格员|" +
 			"青岚区>石门镇>领导班子,吴四,镇长|青岚区/石门镇/新华社区;青岚区/区民政局,何五,主任",
 		"full names":         "单位,姓名,职务|青岚区东湖街道办事处,陈一,主任|青岚区东湖街道新华社区居民委员会,林二,主任|东湖街道新华社区,周三,网格员|石门镇人民政府,吴四,镇长|石门镇新华社区,何五,主任",
@@ -229,7 +229,44 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 	} {
 		require.Equal(t, c.want, strings.Join(importText(t, k, "单位,姓名,职务|"+c.rows, strings.Fields(c.answers)...), "|"), c.rows)
 	}
-	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,网格员,电话|松林社区,陈一,13900000001", "就是内置岗位「网格员」"))
+	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,姓名,电话|松林社区,陈一,13900000001", "就是内置岗位「网格员」"))
+}
+
+func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {
+	t.Parallel()
+	book, err := table.Workbook("人员", []table.Sheet{{Name: "东湖街道", Heads: []any{"社区", "书记", "电话", "主任姓名", "主任电话"},
+		Rows: [][]any{{"新华社区", "陈一", 13900000001, "林二", 13900000002}, {"柳岸社区", "", "", "周三", 13900000003}}}})
+	require.NoError(t, err)
+	r, posts := importTwice(t, newDistrict("青岚区"), "人员.xlsx", book)
+	require.Equal(t, []string{"chenyi 东湖街道/新华社区 社区党组织书记", "liner 东湖街道/新华社区 社区主任", "zhousan 东湖街道/柳岸社区 社区主任"}, posts)
+	require.Equal(t, map[string]record.Contact{"chenyi": {Phone: "13900000001"}, "liner": {Phone: "13900000002"}, "zhousan": {Phone: "13900000003"}}, r.Contacts)
+	require.Equal(t, []string{"chenyi 区文旅局 部门负责人", "liner 区文旅局 部门经办人"},
+		importText(t, newDistrict("青岚区"), "单位,负责人,联系电话,联络员,联系电话|区文旅局,陈一,13900000001,林二,13900000002"))
+}
+
+func TestUnitAndTitleInOneCell(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"区教育局局长": "区教育局 部门负责人", "区乡村振兴局长": "区乡村振兴局 部门负责人", "区委社会工作部副部长": "区委社会工作部 本单位查阅",
+		"东湖街道办事处主任": "东湖街道 街道负责人", "东湖街道社区办主任": "东湖街道 街道社区办", "东湖街道柳岸社区网格员": "东湖街道/柳岸社区 网格员",
+		"白沙镇政府镇长": "白沙镇 街道负责人", "白沙镇新华村支部书记": "白沙镇/新华村 社区党组织书记", "区妇联主席": "区妇联 部门负责人",
+	} {
+		require.Equal(t, []string{"chenyi " + want}, importText(t, newDistrict("青岚区"), "姓名,单位及职务|陈一,"+text), text)
+	}
+}
+
+func TestANamesakeCanBeTheSamePerson(t *testing.T) {
+	t.Parallel()
+	k := newDistrict("青岚区")
+	k.Users["admin"], k.Own["admin"] = record.User{ID: "admin", Name: "杨平"}, true
+	file := []byte("单位,姓名,职务\n区民政局,杨  平,局长\n")
+	r, err := Read("人员.csv", file, nil, k)
+	require.NoError(t, err)
+	require.Equal(t, "杨平", r.Users[0].Name, "without its padding")
+	r, err = Read("人员.csv", file, map[string]string{r.Grid.Sheets[0].Rows[0].Questions[0]: "same"}, k)
+	require.NoError(t, err)
+	require.Empty(t, r.Users)
+	require.Equal(t, "admin", r.Posts[0].User)
 }
 
 func TestPeopleWithoutALoginAreToldApartByPhoneAndUnit(t *testing.T) {

@@ -33,10 +33,14 @@ func readVacancy(text string) string {
 // findOrAddPerson sets row.user to the account of the row's person, which it adds to the report if it is new. It returns false for a row
 // without a person, and for one that it has rejected or left out.
 func (r *reader) findOrAddPerson(row *placedRow) bool {
+	row.Cells[personName].Text = removePadding(row.Cells[personName].Text)
 	name, written := row.Cells[personName].Text, strings.ToLower(codeText(row.Cells[personLogin]))
 	login, hasTitle := written, row.Text(postRoles) != ""
 	if login == "" {
 		login = r.findAccount(row)
+	}
+	if login == "" && name != vacant && (hasTitle || !r.table.Has[postRoles]) {
+		login = r.askAboutNamesake(row)
 	}
 	u, there := r.known.Users[login]
 	switch {
@@ -96,6 +100,36 @@ func (r *reader) findAccount(row *placedRow) string {
 	return cmp.Or(inUnit, withoutPost)
 }
 
+// askAboutNamesake marks a row whose person has the name of an account, unless their phones differ. It returns that account's login if
+// the user says that they are one person, and otherwise "".
+func (r *reader) askAboutNamesake(row *placedRow) string {
+	name := row.Text(personName)
+	namesakes := r.loginsByName[identity.FoldName(name)]
+	if len(namesakes) == 0 || firstMobile(row.Row) != "" && r.phoneOf(namesakes[0]) != "" {
+		return ""
+	}
+	const same, other = "same", "other"
+	login := namesakes[0]
+	answer, _ := r.table.AskAbout(row.Row, table.Question{Row: row.Number, Column: r.table.Head(personName), Default: other,
+		About: "namesake\n" + login + "\n" + row.unit.Code, Text: "还有一位" + name + "（" + login + "），是同一个人吗？",
+		Choices: []table.Choice{{Value: other, Label: "不是，另建账号"}, {Value: same, Label: "是，就用账号 " + login}}})
+	if answer != same {
+		return ""
+	}
+	return login
+}
+
+// paddedName is a short Chinese name with spaces that align it with longer ones.
+var paddedName = regexp.MustCompile(`^(\p{Han}[\s\p{Zs}]*){2,3}$`)
+
+// removePadding returns 杨平 for 杨  平, and any other name as it is.
+func removePadding(name string) string {
+	if paddedName.MatchString(name) {
+		return strings.Join(strings.Fields(name), "")
+	}
+	return name
+}
+
 // phoneOf returns the mobile number that the table has given an account so far, or else its stored one.
 func (r *reader) phoneOf(login string) string {
 	return cmp.Or(r.rowPhones[login], r.known.Contacts[login].Phone)
@@ -117,9 +151,6 @@ func (r *reader) addAccount(row *placedRow, written string) string {
 		}
 	}
 	key := identity.FoldName(name)
-	if namesakes := r.loginsByName[key]; written == "" && len(namesakes) > 0 && (firstMobile(row.Row) == "" || r.phoneOf(namesakes[0]) == "") {
-		row.Doubt(personName, "还有一位%s（%s），按两个人各建账号；是同一个人的，请给两行写上同一个手机号或者账号", name, namesakes[0])
-	}
 	u := record.User{ID: login, Name: name, PasswordGiven: true}
 	r.Users, r.loginsByName[key] = append(r.Users, u), append(r.loginsByName[key], login)
 	r.known.Users[login], r.known.Own[login] = u, true

@@ -42,7 +42,7 @@ func (r *reader) readPlace(row *table.Row, titled place) place {
 			if column == unitName && len(names) == 1 && stated != "" {
 				level = stated
 			}
-			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) {
+			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) && !hasStreetTitle(row) {
 				level = procedure.Community
 			}
 			// Beside a department or a street's own officer, a community is the one that the person looks after.
@@ -196,6 +196,45 @@ func (r *reader) findNameIn(text string, level procedure.Level, newName *regexp.
 		return m[1]
 	}
 	return longest
+}
+
+// unitBeforeTitle are the forms of a unit's name in front of a job title. The first that matches holds.
+var unitBeforeTitle = []*regexp.Regexp{
+	regexp.MustCompile(`^(.+?[^道镇局部]社区)(.+)$`),
+	regexp.MustCompile(`^(.{2,}?街道)(.+)$`),
+	regexp.MustCompile(`^([^镇]{2,}?(?:局|[^支干]部))(.+)$`),
+	regexp.MustCompile(`^(.{2,}?村)(.+)$`),
+	regexp.MustCompile(`^(.{2,}?[镇乡])(?:人民政府|政府)?(.+)$`),
+	regexp.MustCompile(`^(.{2,}?(?:办公室|办|委员会|[^区县]委|联|中心))(.+)$`),
+}
+
+// splitUnitsFromTitles fills the unit and the titles of each row that has both in one cell: 区教育局局长.
+func splitUnitsFromTitles(t *table.Table) {
+	if !t.Has[unitAndRoles] || t.Has[postRoles] {
+		return
+	}
+	t.Has[postRoles] = true
+	for _, row := range t.Rows {
+		unit, titles := cutUnit(strings.Join(strings.Fields(row.Text(unitAndRoles)), ""))
+		row.Cells[unitName].Text = cmp.Or(row.Cells[unitName].Text, unit)
+		row.Cells[postRoles].Text = cmp.Or(row.Cells[postRoles].Text, titles)
+	}
+}
+
+// cutUnit returns the name of the unit with which a text begins, if any, and the job titles behind it.
+func cutUnit(text string) (unit, titles string) {
+	for _, form := range unitBeforeTitle {
+		m := form.FindStringSubmatch(text)
+		switch {
+		case m == nil:
+			continue
+		case m[2] == "长": // 区教育局长
+			name := []rune(m[1])
+			return m[1], string(name[len(name)-1]) + m[2]
+		}
+		return m[1], m[2]
+	}
+	return "", text
 }
 
 // readPlaces returns the rows with their places. What a row leaves out is taken from its titles or from the rows above it.

@@ -69,6 +69,7 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 	if err != nil {
 		return Report{}, err
 	}
+	splitUnitsFromTitles(t)
 	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })

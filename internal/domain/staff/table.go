@@ -33,13 +33,14 @@ const (
 	personPhone
 	personMail
 	personWorkplace
+	unitAndRoles
 )
 
 func staffTableSpec() table.Spec {
 	return table.Spec{Name: "人员表", Code: "staff", Subject: personName, ResultHead: "导入后的岗位", IsPartTitle: isPartTitle,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
 			unitName: {Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "所属单位", "任职单位", "机构", "机构名称"}, Kind: table.Label, Max: 80,
-				Required: true, Instead: []string{"街道", "社区", "部门", "科室"}, PerSheet: true, Sparse: true,
+				Required: true, Instead: []string{"街道", "社区", "部门", "科室", "单位及职务"}, PerSheet: true, Sparse: true,
 				Guess: guessUnit, Assume: table.Absent, Waiver: "看表的标题",
 				Note: "一行写一个人；只建单位的，姓名以后的各栏空着。", Example: "银杏社区"},
 			unitCode: {Head: "单位代码", Also: []string{"单位编码", "机构代码"}, Max: 80, Note: "不写就自动编。字母、数字和短横，写一次就够。", Example: "0104"},
@@ -61,7 +62,7 @@ func staffTableSpec() table.Spec {
 				Note: "不写就用姓名的拼音。小写字母、数字、点和短横。初始密码由系统生成。", Example: "sq0104.lin"},
 			postRoles: {Head: "岗位", Also: []string{"角色", "岗位名称", "职务", "职位", "现任职务", "担任职务", "现职务", "职务岗位", "岗位职务", "职务职级"},
 				More: []string{"党内职务", "党组织职务", "行政职务", "居委会职务", "村委会职务", "居委职务", "社区职务", "兼任职务", "两委职务"},
-				Kind: table.Label, Several: true, Max: 80, Example: "社区主任",
+				Kind: table.Label, Several: true, Max: 80, Example: "社区主任", Heads: isJobTitle,
 				Note: "照平时的叫法写，几个岗位用顿号隔开。系统管理、运行监控、审计不能导入。"},
 			postFrom: {Head: "任职日期", Also: []string{"任期开始", "开始日期", "任职时间", "任期起"}, Kind: table.Day, Note: "不写就是今天。", Example: "2026-09-01"},
 			postTo:   {Head: "任期至", Also: []string{"任期结束", "结束日期", "任期截止", "任期止"}, Kind: table.Day, Note: "不写就是长期。", Example: "2031-08-31"},
@@ -73,6 +74,8 @@ func staffTableSpec() table.Spec {
 			personWorkplace: {Head: HeadWorkplace, Max: 80, Example: "LinXing",
 				Also: []string{"企业微信账号", "企业微信帐号", "企业微信", "企微账号", "政务微信账号", "钉钉账号", "钉钉帐号", "钉钉", "UserID", "员工UserID", "钉钉UserID", "企业微信UserID"},
 				Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。"},
+			unitAndRoles: {Head: "单位及职务", Kind: table.Label, Max: 160, Extra: true,
+				Also: []string{"单位职务", "单位和职务", "单位与职务", "工作单位及职务", "工作单位职务", "所在单位及职务", "现任单位及职务", "现工作单位及职务"}},
 		}}
 }
 

@@ -140,7 +140,7 @@ func suggestMeaning(t *title) (meaning string, isGuess bool) {
 	if role, found := findSynonym(text, t.level); found {
 		return asBuiltIn + string(role), false
 	}
-	if text == "区政府办主任" {
+	if text == "区政府办主任" && (t.level == procedure.Department || t.level == procedure.District) {
 		return asBuiltIn + string(procedure.GovernmentOffice), false
 	}
 	return asNew + string(guessDuty(text, t.level)), true
@@ -162,14 +162,19 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		return
 	}
 	q.Default, t.name, t.isGuess = suggested, t.text, isGuess && !answered
-	if isGuess || suggested == asBuiltIn+string(procedure.GovernmentOffice) { // that post reads all cases of the district
+	switch {
+	case suggested == asNew, suggested == asBuiltIn+string(procedure.GovernmentOffice): // nothing to do, or all cases to read
 		t.meaning = r.askAbout(t.rows, q)
-	} else {
+	case isGuess:
+		for _, row := range t.rows {
+			t.meaning = r.table.AssumeAbout(row.Row, q)
+		}
+	default:
 		t.meaning, _ = r.table.Ask(q)
 	}
 	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
-	if atSeveralLevels || isSynonym && t.isGuess {
+	if atSeveralLevels || t.isGuess && (isSynonym || suggested == asNew+string(procedure.DepartmentClerk)) {
 		t.name = t.levelName() + t.text
 	}
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {

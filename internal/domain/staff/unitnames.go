@@ -14,7 +14,7 @@ var (
 	bodySuffix = regexp.MustCompile(`(街道|镇|乡)(?:办事处|办|人民政府|政府|党工委|机关|本级)$|(社区|村)(?:居民委员会|居委会|村民委员会|村委会|民委员会|委会)$`)
 	// groupName stands for no unit and no office: it groups units, or means the unit itself.
 	groupName = regexp.MustCompile(`^((各|全区|所辖|辖区|下属)?(街道|乡镇|镇街|镇|乡|社区|村|村居)+|区[直级属](部门|单位|机关)?|部门|` +
-		`(街道|镇|局|部|社区)?(机关|本级|办事处|党工委|党工委办事处|党政|两委|班子|领导|成员)+|街道办)$`)
+		`(街道|镇|局|部|社区)?(机关|本级|办事处|党工委|党工委办事处|党政|两委|班子|领导|成员)+|街道办|[镇乡](党委|人民政府|政府|机关)+)$`)
 
 	communityName  = regexp.MustCompile(`.(社区|村|嘎查)$|..(居委会|居民委员会)$`)
 	streetName     = regexp.MustCompile(`.(街道|镇|乡|苏木)$`)

@@ -158,8 +158,13 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 	return u
 }
 
-// doubtNewUnit marks the row that adds a unit without a code beside existing ones, of which it may be another spelling.
+// doubtNewUnit marks the row that adds a community which nothing calls one, or a unit without a code beside existing ones, of which it
+// may be another spelling.
 func (r *reader) doubtNewUnit(row *placedRow, u record.Unit) {
+	if u.Level == procedure.Community && row.column == unitName && row.Text(unitLevel) == "" && levelByName(row.name, false) == "" {
+		row.Doubt(row.column, "「%s」按社区新建；不是社区的，请改写", row.name)
+		return
+	}
 	for _, other := range r.before.Units {
 		if other.Parent == u.Parent && other.Level == u.Level && row.Text(unitCode) == "" {
 			row.Doubt(row.column, "%s原来没有%s，将新建；是已有单位的另一种叫法的，请改写", r.known.Units[u.Parent].Name, u.Name)

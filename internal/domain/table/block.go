@@ -29,6 +29,7 @@ type block struct {
 	named   bool            // the name of the sheet has given a value
 	chosen  map[int]bool    // by column of the sheet: the user has given it its meaning
 	further []map[int][]int // like columns, for each further person of a row
+	headed  bool            // each column of names has what its people are as its heading: see Column.Heads
 	unused  []int           // columns of the sheet that no column of the Spec has
 
 	records   []record // the lines that are data

@@ -95,15 +95,35 @@ func (b *block) communitiesOf(r record, columns []int, ofSheet []string) (names 
 	return names
 }
 
+// ownCommunity returns Spec.Community without the word 社区.
+func (f *finder) ownCommunity() string {
+	if names := namedCommunities(f.spec.Community); names != nil {
+		return names[0]
+	}
+	return strings.TrimSuffix(f.spec.Community, "社区")
+}
+
+// hasOwnCommunitysName reports whether a block's sheet is named after Spec.Community, so that the sheets divide the table by place.
+func (f *finder) hasOwnCommunitysName(b *block) bool {
+	return f.spec.Community != "" && removeSpaces(b.sheet) == f.ownCommunity()
+}
+
+// markFileOfOtherCommunity marks all rows of a file whose name has other communities than Spec.Community, and not that one.
+func (f *finder) markFileOfOtherCommunity(all []*block) {
+	names := namedCommunities(f.fileName)
+	isOwn := func(name string) bool { return isSameCommunity(name, f.ownCommunity()) }
+	if f.spec.Community == "" || names == nil || slices.ContainsFunc(names, isOwn) {
+		return
+	}
+	f.markRemarks(all, "文件名", func(*block, record) string { return names[0] + "社区" })
+}
+
 // askCommunities asks, in one question, about the rows that belong to another community than Spec.Community.
 func (f *finder) askCommunities(all []*block) {
 	if f.spec.Community == "" {
 		return
 	}
-	own := strings.TrimSuffix(f.spec.Community, "社区")
-	if names := namedCommunities(f.spec.Community); names != nil {
-		own = names[0]
-	}
+	own := f.ownCommunity()
 	others := map[*block]map[int]string{} // by row number
 	for _, b := range all {
 		others[b] = map[int]string{}

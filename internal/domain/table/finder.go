@@ -11,6 +11,7 @@ import (
 // finder looks for the table in the sheets of a file.
 type finder struct {
 	*Table
+	fileName string
 	names    names
 	mentions map[string]string // see noteMentions
 	blocked  bool              // a question about the columns is open
@@ -28,6 +29,7 @@ func (f *finder) findTable(sheets []sheet) error {
 		f.findRecords(b)
 		f.dropTopicColumns(b)
 		f.inferFromTitles(b)
+		f.takeHeadedPeople(b)
 	}
 	f.blocks = slices.Clone(all)
 	all = slices.DeleteFunc(all, func(b *block) bool { return f.Answers[b.sheetID()] == NotImported })
@@ -47,7 +49,9 @@ func (f *finder) findTable(sheets []sheet) error {
 		return nil
 	}
 	f.askCommunities(all)
+	f.markFileOfOtherCommunity(all)
 	f.askTitles(all)
+	f.markEarlierYears(all)
 	f.askComments(all)
 	f.askColours(all, findLegend(sheets, f.blocks))
 	f.readBlocks(all)

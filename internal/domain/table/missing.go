@@ -126,6 +126,7 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 		return Absent
 	case c.Assume == "" || b.contradicts(c):
 		return ""
+	case slices.ContainsFunc(all, f.hasOwnCommunitysName):
 	case slices.ContainsFunc(all, func(o *block) bool { return o.sheet != b.sheet && (c.PerSheet || o.sheetKind(c) != b.sheetKind(c)) }):
 		return "" // the sheets may differ in it
 	}

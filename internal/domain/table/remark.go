@@ -133,8 +133,12 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	if len(values) == 0 {
 		return -1
 	}
-	q := Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n"), Choices: c.choices(values),
-		Text: fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(values)), accepted: f.headingChoices()}
+	// Under a heading such as 选民资格, 无 is an answer and no placeholder.
+	denials := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
+		return !countingHeading.MatchString(c.key) || !IsPlaceholder(v) || slices.Contains(values, v)
+	})
+	q := Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n"), Choices: c.choices(values, denials),
+		Text: fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials))), accepted: f.headingChoices()}
 	if c.kind == Document {
 		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？", c.title, excerpt(values[0]))
 		q.Choices = []Choice{{Value: keep, Label: "不用列入"}, {Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"}}
@@ -147,6 +151,8 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	}
 	rest := v
 	switch {
+	case v.answer == "" && len(denials) > 0:
+		values = denials // only their rows are marked while the question is open
 	case strings.HasPrefix(v.answer, byHeading):
 		return f.columnByHead(strings.TrimPrefix(v.answer, byHeading))
 	case v.answer == eachValue:
@@ -165,13 +171,18 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	return -1
 }
 
-// choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask for each.
-func (c *contents) choices(values []string) []Choice {
+// choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask for each. The
+// rows with one of denials can always be left out.
+func (c *contents) choices(values, denials []string) []Choice {
 	choices := []Choice{{Value: keep, Label: "没有关系，都列入"}}
-	if len(values) <= 2 {
+	offerToLeaveOut := func(values []string) {
 		for _, v := range values {
 			choices = append(choices, Choice{Value: notValue + strconv.Itoa(slices.Index(c.values, v)), Label: "写着“" + excerpt(v) + "”的不列入"})
 		}
+	}
+	offerToLeaveOut(denials)
+	if len(values) <= 2 {
+		offerToLeaveOut(values)
 		if c.blank > 0 && len(c.values) == 1 {
 			choices = append(choices, Choice{Value: notValue, Label: "空着的不列入"})
 		}

@@ -55,6 +55,14 @@ func rowPosition(sheet string, row int) string {
 	return fmt.Sprintf("工作表“%s”第 %d 行", sheet, row)
 }
 
+// rowsPosition names count rows by the first of them.
+func rowsPosition(sheet string, first, count int) string {
+	if count == 1 {
+		return rowPosition(sheet, first)
+	}
+	return fmt.Sprintf("%s等 %d 行", rowPosition(sheet, first), count)
+}
+
 // Text returns the text of a cell, or "" if Read has found it unusable.
 func (r *Row) Text(column int) string {
 	if slices.ContainsFunc(r.cellErrors, func(f cellError) bool { return f.column == column && f.unusable }) {
@@ -93,6 +101,13 @@ func (t *Table) AskAbout(row *Row, q Question) (answer string, answered bool) {
 	v := t.decide(q)
 	row.attach(v, cellError{column: -1, why: q.Text})
 	return v.answer, v.answer != ""
+}
+
+// AssumeAbout is AskAbout for a Default that is seldom wrong: the Grid offers the choices in the row, and does not mark it.
+func (t *Table) AssumeAbout(row *Row, q Question) (answer string) {
+	v := t.decide(q)
+	row.questions = append(row.questions, v.question)
+	return v.answer
 }
 
 // attach ties the row to the question of v, and adds the doubt unless the answer is the user's.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -61,6 +62,9 @@ func (f *finder) readBlock(b *block) {
 			for _, m := range b.remarks {
 				m.apply(f.Table, b, r, row)
 			}
+			if r.hidden {
+				f.markHidden(row)
+			}
 		}
 	}
 	for _, text := range b.footnotes {
@@ -75,21 +79,44 @@ func (f *finder) readBlock(b *block) {
 	if hidden > 0 {
 		f.Note(b.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
 	}
+	f.compareHeadcount(b, len(f.all)-first)
+}
+
+// markHidden marks a row that is hidden in the file, and leaves it out if the user says so.
+func (f *finder) markHidden(row *Row) {
+	v := f.decide(Question{About: "hidden\n" + row.Sheet, Default: keep, Choices: f.rowChoices("照样列入"), Text: "在文件里隐藏的行怎么办？"})
+	f.applyVerdict(row, v, cellError{column: -1, why: "在文件里是隐藏的"})
+}
+
+var headcount = regexp.MustCompile(`([0-9]+)人`)
+
+// compareHeadcount adds a note if the only total of a list of people states another number than that of its rows.
+func (f *finder) compareHeadcount(b *block, rows int) {
+	if !f.spec.Everyone || len(f.blocks) > 1 || len(b.totals) != 1 {
+		return
+	}
+	if m := headcount.FindStringSubmatch(lineText(*b.totals[0])); m != nil && m[1] != strconv.Itoa(rows) {
+		f.Note(b.label, 0, "文件里写的合计是 %s 人，读到的是 %d 人，请核对", m[1], rows)
+	}
 }
 
 // furtherRows returns a row for each further person who stands beside the one of row. It has their own name and number, and of the
-// other values those that say where they live and what they are listed as.
+// other values those that say where they live or work, and what they are listed as.
 func (f *finder) furtherRows(row *Row) (rows []*Row) {
 	for _, own := range row.block.further {
 		name := cellAt(row.line.cells, own[f.spec.Subject][0])
 		if !hasOwnValue(name) || name.Struck || IsPlaceholder(name.Text) {
 			continue
 		}
-		next := &Row{Sheet: row.Sheet, Number: row.Number, Cells: make([]Cell, len(row.Cells)), block: row.block, line: row.line}
+		b := row.block
+		next := &Row{Sheet: row.Sheet, Number: row.Number, Cells: make([]Cell, len(row.Cells)), Titles: row.Titles, block: b, line: row.line}
 		for i, c := range f.spec.Columns {
-			if own[i] != nil {
+			switch {
+			case own[i] != nil:
 				next.Cells[i] = cellAt(row.line.cells, own[i][0])
-			} else if c.Kind == Text || isRequiredWordColumn(c) {
+			case b.headed && c.Heads != nil:
+				next.Cells[i].Text = b.headingOfNames(own[f.spec.Subject][0])
+			case b.headed && f.describesAllPeople(b, i), !b.headed && (c.Kind == Text || isRequiredWordColumn(c)):
 				next.Cells[i] = row.Cells[i]
 			}
 		}
@@ -148,6 +175,7 @@ func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 			case c.Text != "" && !IsPlaceholder(c.Text) && !noFurtherEntry.MatchString(c.Text) && c.Text != cells[i].Text:
 				cells[i].Text = strings.TrimPrefix(cells[i].Text+entrySeparator+c.Text, entrySeparator)
 				cells[i].Fault = cells[i].Fault || c.Fault
+				cells[i].Number = cells[i].Number && f.spec.Columns[i].Kind != Phone // two phones are not one long number
 			}
 		}
 		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWordColumn) {
@@ -222,7 +250,7 @@ func (f *finder) askEraseStruck(b *block) bool {
 	}
 	answer, _ := f.Ask(Question{
 		Row: first, About: "struck\n" + b.label,
-		Text:    fmt.Sprintf("%s等 %d 行里有划了删除线的字。划掉的还算不算？", rowPosition(b.label, first), count),
+		Text:    rowsPosition(b.label, first, count) + "里有划了删除线的字。划掉的还算不算？",
 		Choices: []Choice{{Value: leaveOut, Label: "不算，当作已经删去"}, {Value: keep, Label: "算，照样读"}},
 	})
 	return answer != keep

@@ -103,6 +103,9 @@ type Column struct {
 	Several bool
 	More    []string
 
+	// Heads reports whether a heading is a value of this column. Names below such headings each make a row with that value: 书记, 主任.
+	Heads func(heading string) bool
+
 	Extra   bool   // read from a file, but not part of the template
 	Note    string // what to write, for the template
 	Example string

@@ -69,7 +69,7 @@ func Read(name string, content []byte, spec Spec, answers map[string]string) (*T
 	}
 	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Notes: notes, Interview: Interview{Answers: answers}}
 	t.correctCells(sheets)
-	if err := (&finder{Table: t, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets); err != nil {
+	if err := (&finder{Table: t, fileName: name, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets); err != nil {
 		return nil, err
 	}
 	t.cleanAndCheckRows()

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -36,7 +37,7 @@ func (f *finder) askTitles(all []*block) {
 		return
 	}
 	f.askRemarks(all, "工作表的名称", f.isUnknownTitle, func(b *block, _ record) string {
-		if b.named {
+		if b.named || f.hasOwnCommunitysName(b) {
 			return ""
 		}
 		return b.sheet
@@ -90,6 +91,34 @@ func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool
 	m := newRemark(title, text)
 	f.askEachValue(&m, collectContents(all, title, title, text), wanted, "")
 	addRemark(all, m)
+}
+
+// markRemarks marks the rows for whose record text returns something, and leaves them out if the user says so. title says where it stands.
+func (f *finder) markRemarks(all []*block, title string, text func(*block, record) string) {
+	m := newRemark(title, text)
+	f.askEachValue(&m, collectContents(all, title, title, text), func(string) bool { return true }, keep)
+	addRemark(all, m)
+}
+
+var yearInName = regexp.MustCompile(`(19|20)[0-9]{2}`)
+
+// markEarlierYears marks, in a community's roll, the rows of each sheet whose name has an earlier year than that of another.
+func (f *finder) markEarlierYears(all []*block) {
+	if f.spec.Community == "" || f.spec.Custom {
+		return
+	}
+	latest, earlier := "", map[*block]string{}
+	for _, b := range all {
+		latest = max(latest, yearInName.FindString(b.sheet))
+	}
+	for _, b := range all {
+		if year := yearInName.FindString(b.sheet); year != "" && year < latest && !f.isUnknownTitle(b.sheet) {
+			earlier[b] = b.sheet
+		}
+	}
+	if len(earlier) > 0 {
+		f.markRemarks(all, "工作表的名称", func(b *block, _ record) string { return earlier[b] })
+	}
 }
 
 // askComments asks about the comments (批注) on data rows: about each alarming one, and about the others together.

@@ -65,6 +65,9 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 		return
 	}
 	f.askEachValue(&m, c, c.exceptions(b.head(at).key()), keep)
+	if f.spec.Columns[f.spec.Subject].Kind == Name {
+		f.askEachValue(&m, c, c.minority(), keep)
+	}
 	addRemark(blocks, m)
 }
 
@@ -275,5 +278,22 @@ func (c *contents) exceptions(heading string) func(value string) bool {
 			return false
 		}
 		return remarks && c.count[v] < c.rows || rare && v != usual && (usual != "" || strings.ContainsFunc(v, isHan))
+	}
+}
+
+// minority returns a function that tells the values by which some people differ from the rest in a column of few values: one that
+// denies another (不合格 beside 合格), and any beside a value that most rows have.
+func (c *contents) minority() func(value string) bool {
+	const fewValues = 4
+	if c.kind != Text || len(c.values) > fewValues || traitHeading.MatchString(c.key) {
+		return func(string) bool { return false }
+	}
+	usual := slices.MaxFunc(c.values, func(a, b string) int { return c.count[a] - c.count[b] })
+	rest := c.rows - c.blank - c.count[usual]
+	dominates := c.count[usual] >= max(3, 2*rest) && rest <= max(3, c.rows/5)
+	return func(v string) bool {
+		affirmed := strings.NewReplacer("不", "", "未", "").Replace(v)
+		denies := affirmed != v && c.count[affirmed] > 0
+		return denies || dominates && v != usual && v != Yes && !IsPlaceholder(v) && !affirmingText.MatchString(v)
 	}
 }

@@ -2,6 +2,7 @@ import { Checkbox, Pagination, Select, Tabs } from "antd";
 import { type KeyboardEvent, useState } from "react";
 import type { components } from "../api/schema";
 import type { Question } from "../api/types";
+import { unusedColumns, withColumnsLast } from "./columnOrder";
 import { ImportRow, notImported } from "./ImportRow";
 import type { Answers } from "./Questions";
 import "./import.css";
@@ -30,7 +31,10 @@ export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
   const [chosen, setChosen] = useState(faulty?.id);
   const [onlyMarked, setOnlyMarked] = useState(faulty !== undefined && faulty.total > firstScreen);
   const [page, setPage] = useState(1);
-  const sheet = grid.sheets.find((s) => s.id === chosen) ?? grid.sheets[0];
+  // The order is that of the first reading, so that a column does not jump when its meaning is changed.
+  const [unused] = useState(() => unusedColumns(grid));
+  const sheets = grid.sheets.map((s) => withColumnsLast(s, unused));
+  const sheet = sheets.find((s) => s.id === chosen) ?? sheets[0];
   if (!sheet) {
     return null;
   }

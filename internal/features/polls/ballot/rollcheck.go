@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -65,6 +66,18 @@ func (k *checker) readRows() {
 		k.drafts = append(k.drafts, r.draft)
 	}
 	k.rejectConflictingLines()
+	k.doubtHugeHomes()
+}
+
+// doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost decimal point gives it.
+func (k *checker) doubtHugeHomes() {
+	homes := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
+	slices.SortFunc(homes, func(a, b *draft) int { return cmp.Compare(a.line.Area, b.line.Area) })
+	for _, d := range homes {
+		if median := homes[(len(homes)-1)/2].line.Area; d.line.Area > 10*median {
+			d.row.Doubt(k.at[fieldArea], "是一般住宅的十倍以上，请核对小数点")
+		}
+	}
 }
 
 // buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the

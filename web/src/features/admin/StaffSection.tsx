@@ -87,7 +87,6 @@ function Rehearsal({
       {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
-      <StaffPreview report={report} people={<People of={report.people} />} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         <Button type="primary" disabled={none} loading={store.isPending} onClick={() => store.mutate()}>
@@ -95,6 +94,7 @@ function Rehearsal({
         </Button>
         <Button onClick={onDone}>不导入</Button>
       </div>
+      <StaffPreview report={report} people={<People of={report.people} />} />
     </>
   );
 }

@@ -1,0 +1,78 @@
+package table
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+)
+
+// takeHeadedPeople reads a table that has a column of names for each value of a Column with Heads, such as a row for each community
+// with its 书记 and its 主任. Each name makes a row, with the phone that stands behind it.
+func (f *finder) takeHeadedPeople(b *block) {
+	column := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Heads != nil })
+	if column < 0 || b.columns[column] != nil {
+		return
+	}
+	subject := f.spec.Subject
+	candidates := b.columns[subject]
+	if candidates == nil {
+		candidates = b.unused
+	}
+	names := slices.DeleteFunc(slices.Clone(candidates), func(at int) bool {
+		return b.chosen[at] || !f.spec.Columns[column].Heads(b.headingOfNames(at)) || !b.contentsOf(at).isMostly(identity.MayBeName)
+	})
+	if len(names) == 0 {
+		return
+	}
+	phone := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Phone })
+	people := make([]map[int][]int, len(names))
+	for n, at := range names {
+		end := b.width()
+		if n+1 < len(names) {
+			end = names[n+1]
+		}
+		people[n] = map[int][]int{subject: {at}}
+		if own := f.findPhoneColumn(b, phone, at+1, end); own >= 0 {
+			people[n][phone] = []int{own}
+		}
+	}
+	b.unused = append(b.unused, b.columns[phone]...)
+	delete(b.columns, phone)
+	for i, cells := range people[0] {
+		b.columns[i] = cells
+	}
+	b.headed, b.further, b.fixed[column] = true, people[1:], b.headingOfNames(names[0])
+	b.unused = slices.DeleteFunc(b.unused, func(at int) bool {
+		return slices.ContainsFunc(people, func(own map[int][]int) bool { return own[subject][0] == at || slices.Contains(own[phone], at) })
+	})
+}
+
+// headingOfNames returns what the heading of the sheet's column at says of the people below it: 书记 for 书记姓名.
+func (b *block) headingOfNames(at int) string {
+	return strings.TrimSuffix(removeSpaces(b.head(at).String()), "姓名")
+}
+
+// findPhoneColumn returns the last of the sheet's columns in [from, to) whose heading ends like one of the Spec's column phone, or -1.
+// Offices write the mobile number after the landline.
+func (f *finder) findPhoneColumn(b *block, phone, from, to int) int {
+	if phone < 0 {
+		return -1
+	}
+	c := f.spec.Columns[phone]
+	for at := to - 1; at >= from; at-- {
+		endsHeading := func(head string) bool { return strings.HasSuffix(b.head(at).key(), head) }
+		isUsual := endsHeading(c.Head) || slices.ContainsFunc(c.Also, endsHeading)
+		if slices.Contains(b.columns[phone], at) || isUsual && !b.chosen[at] {
+			return at
+		}
+	}
+	return -1
+}
+
+// describesAllPeople reports whether a column of the Spec holds for each person in a row of a headed block: it is required, stands
+// before the first name, or has its value from a title.
+func (f *finder) describesAllPeople(b *block, column int) bool {
+	cells := b.columns[column]
+	return f.spec.Columns[column].Required || len(cells) == 0 || cells[0] < b.columns[f.spec.Subject][0]
+}
